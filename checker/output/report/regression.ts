@@ -8,6 +8,7 @@ import { warningsOf } from '../../search/engine/diagnostic.ts';
 import { type CheckError, errorLines, isCheckError, jsonError } from './check-error.ts';
 import type { Colours } from './colours.ts';
 import { diagnosticText } from './diagnostics.ts';
+import { explainVerdict, ORIGINAL_UNVERIFIED } from './explanation/explain-verdict.ts';
 import { changeCounts, type GuaranteeChange } from './guarantees/changes.ts';
 import { wrapAfter } from './layout.ts';
 import { duration, pluralise, rounded } from './numbers.ts';
@@ -21,7 +22,7 @@ import {
   sizeText,
   stepsText,
 } from './outcome.ts';
-import { explainVerdict, ORIGINAL_UNVERIFIED, VERDICT_LABELS, verdictOf } from './verdict.ts';
+import { VERDICT_LABELS, verdictOf } from './verdict.ts';
 
 /** A generated file, compared with the new result. */
 export interface ComparedFile {

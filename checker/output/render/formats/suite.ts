@@ -7,6 +7,8 @@ import type { PropertyResult } from '../../../search/engine/result.ts';
 import type { Trace } from '../../../search/trace/trace.ts';
 import type { CheckError } from '../../report/check-error.ts';
 import { commandLine } from '../../report/command-line.ts';
+import { explainVerdict } from '../../report/explanation/explain-verdict.ts';
+import { failureText } from '../../report/explanation/failures.ts';
 import { CHANGE_HEADINGS, type GuaranteeChange } from '../../report/guarantees/changes.ts';
 import {
   type CheckReport,
@@ -24,7 +26,7 @@ import {
   type Regression,
   rowStatus,
 } from '../../report/regression.ts';
-import { explainVerdict, failureText, VERDICT_LABELS, verdictOf } from '../../report/verdict.ts';
+import { VERDICT_LABELS, verdictOf } from '../../report/verdict.ts';
 import type { FileLocation, SourceLocator } from './source-locator.ts';
 
 /** The results of one check. */

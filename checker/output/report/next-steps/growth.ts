@@ -9,7 +9,7 @@ import {
   NOTICES,
   type StatePart,
 } from '../../../search/engine/state-parts.ts';
-import { livelockAdvice } from '../verdict.ts';
+import { livelockAdvice } from '../explanation/undecided.ts';
 import type { SuggestedStep, UnfinishedScope } from './unfinished-scope.ts';
 
 /** How many positive values a bound leaves to a part. For a counter that is its limit, but a delay may rise in hundreds. */

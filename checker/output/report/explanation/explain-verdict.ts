@@ -1,0 +1,131 @@
+import { joinNames } from '../../../language/values/format.ts';
+import { describePruningBounds } from '../../../search/combined-result.ts';
+import { warningsOf } from '../../../search/engine/diagnostic.ts';
+import { isSymbolic } from '../../../search/engine/kind-traits.ts';
+import type { CheckResult } from '../../../search/engine/result.ts';
+import { budgetAdvice } from '../fault-advice.ts';
+import { type CheckReport, caveatsOf, expectationOf, selectionNotes, unitOf } from '../outcome.ts';
+import { anyNetworkRemarks } from '../scopes-section.ts';
+import { traitorAssumptions } from '../summary/traitors.ts';
+import { weakPassRemarks } from '../verdict.ts';
+import { explainFailures } from './failures.ts';
+import { explainUndecided, prunedAdvice } from './undecided.ts';
+import { explainStop, explainUnfinished, remedyRemarks, unfinishedRemark } from './unfinished.ts';
+
+/**
+ * The paragraphs that explain the verdict. They say that properties hold only after a complete search.
+ * @param isTraceShown whether the report also prints the counterexamples with their reasons
+ * @param hasHeadline whether a headline already says that a pass holds within its bounds
+ */
+export const explainVerdict = (
+  report: CheckReport,
+  isTraceShown = false,
+  hasHeadline = false,
+): readonly string[] => [
+  ...explainOutcome(report, isTraceShown, hasHeadline),
+  ...selectionNotes(report),
+];
+
+function explainOutcome(
+  report: CheckReport,
+  isTraceShown: boolean,
+  hasHeadline: boolean,
+): readonly string[] {
+  switch (report.result.outcome) {
+    case 'holds':
+      return [
+        ...explainPass(report, hasHeadline),
+        ...explainFailures(report, isTraceShown),
+        ...unexpectedResult(report),
+      ];
+    case 'violated':
+      return [
+        ...explainFailures(report, isTraceShown),
+        ...budgetAdvice(report),
+        ...(report.isChangeUnused ? [UNUSED_CHANGE] : []),
+        ...unexpectedResult(report),
+        ...unfinishedRemark(report),
+        ...remedyRemarks(report),
+        ...explainUndecided(report),
+      ];
+    case 'inconclusive':
+      if (report.result.complete && report.result.stopped === undefined)
+        return [
+          ...explainFailures(report, isTraceShown),
+          ...anyNetworkRemarks(report),
+          ...explainUndecided(report),
+          ...prunedAdvice(report),
+        ];
+      if (report.result.stopped === 'continuations exhausted')
+        return [
+          `${explainStop(report)} No violation was found, but executions that begin differently were not checked.`,
+          ...explainUndecided(report),
+        ];
+      return explainUnfinished(report);
+  }
+}
+
+function explainPass(report: CheckReport, hasHeadline: boolean): readonly string[] {
+  const unit = isSymbolic(report.result) ? 'state' : unitOf(report.result);
+  const subject = report.uncheckedProperties?.length ? 'selected property' : 'property';
+  if (
+    report.result.properties.length === 0 &&
+    !report.uncheckedProperties?.length &&
+    unit === 'state'
+  )
+    return [
+      'Every state within these bounds was explored, but the spec has no properties. The check only shows that the model throws no exception.',
+      ...warningAdvice(report),
+    ];
+  const claim = hasHeadline ? '' : `No execution within these bounds violates a ${subject}.`;
+  return [
+    ...[`${claim}${modelBoundsText(report.result)}`.trim()].filter(Boolean),
+    ...caveatsOf(report.result),
+    ...anyNetworkRemarks(report),
+    ...traitorAssumptions(report),
+    ...warningAdvice(report),
+    ...(report.hasTimeBudget ? ['This verdict does not cover larger configurations.'] : []),
+  ];
+}
+
+function warningAdvice({ result, isStrict }: CheckReport): readonly string[] {
+  if (warningsOf(result).length === 0) return [];
+  const effect = isStrict
+    ? 'With --strict, a warning fails the check.'
+    : 'Read the warnings above before you trust this.';
+  if (weakPassRemarks(result).length > 0) return [effect];
+  return [
+    `${effect} If one is harmless, add its key to the spec: accept: { 'CODE: SUBJECT': 'the reason' }.`,
+  ];
+}
+
+/** A sentence on the executions that lie within the model's built-in bounds, if these pruned anything. */
+function modelBoundsText(result: CheckResult): string {
+  const descriptions = describePruningBounds(result);
+  return descriptions.length === 0 ? '' : ` The search covered ${joinNames(descriptions)}.`;
+}
+
+/** A remark on the counterexample of a variant whose change plays no part in it. */
+const UNUSED_CHANGE =
+  'In every step of this trace, the replaced rules returned the same values as the original ones.';
+
+export const ORIGINAL_UNVERIFIED =
+  'The original model was only partly searched, so it may fail in the same way. To verify it, check the spec without --variant, and give any settings of the variant to --set.';
+
+function unexpectedResult(report: CheckReport): readonly string[] {
+  const expected = `The variant ${report.result.variant} must violate "${report.violates}"`;
+  const ruleCall = report.result.diagnostics?.find(({ code }) => code === 'rule-in-property');
+  switch (expectationOf(report)) {
+    case 'another violated':
+      return [`${expected}, but only other violations were found.`];
+    case 'not violated':
+      if (ruleCall) return [`${expected}, but it does not. ${ruleCall.message}`];
+      return [`${expected}, but within these bounds it does not.`];
+    case 'original fails':
+      return [
+        `The original model ${report.originalThrows ? 'throws an exception with these settings' : `also violates "${report.violates}"`}, so the variant does not show that its change matters.`,
+      ];
+    default:
+      return report.controlStop ? [ORIGINAL_UNVERIFIED] : [];
+  }
+}

@@ -1,0 +1,162 @@
+import { formatFrame } from '../../../language/findings/source-location.ts';
+import { joinNames } from '../../../language/values/format.ts';
+import type { CheckResult, PropertyResult } from '../../../search/engine/result.ts';
+import { describeLength, reasonSummary } from '../../../search/trace/phrases.ts';
+import { storyOf } from '../../render/adversary-story.ts';
+import { staysPartitioned } from '../fault-advice.ts';
+import { count, pluralise } from '../numbers.ts';
+import {
+  type CheckReport,
+  failureToShow,
+  isFailed,
+  missingWitnesses,
+  shorteningOf,
+  titleOf,
+  unitOf,
+} from '../outcome.ts';
+import { isSingleScope } from '../verdict.ts';
+
+/** Describes the failed properties. The one with the counterexample comes first. */
+export function explainFailures(report: CheckReport, isTraceShown: boolean): readonly string[] {
+  const mainFailure = failureToShow(report);
+  const outOfScope = isSingleScope(report) ? missingWitnesses(report) : [];
+  const all = report.result.properties.filter(
+    (property) => isFailed(property) && !outOfScope.includes(property),
+  );
+  const isTypeError = all.some(({ reason }) => reason?.includes('failed: TypeError: '));
+  return [
+    ...all
+      .sort((a, b) => Number(b === mainFailure) - Number(a === mainFailure))
+      .flatMap((property) => {
+        if (!isTraceShown || !property.path || property.unconfirmed)
+          return failureText(property, report);
+        if (property === mainFailure) return failureSummary(property, report);
+        const isShown =
+          report.showsAllViolations ||
+          JSON.stringify(property.path) === JSON.stringify(mainFailure?.path);
+        return isShown
+          ? failureText(property, report)
+          : `"${property.name}" also fails, in another execution (--keep-going shows it).`;
+      }),
+    ...(outOfScope.length > 0 ? [notInScopeText(outOfScope, report)] : []),
+    ...(isTypeError ? [NOT_TYPE_CHECKED] : []),
+  ];
+}
+
+/** One sentence on all witnesses that the chosen scope does not reach. */
+function notInScopeText(
+  witnesses: readonly PropertyResult[],
+  { result, isBrief }: CheckReport,
+): string {
+  if (isBrief && witnesses.length > 1)
+    return `Other scopes or settings may reach the ${witnesses.length} missing witnesses (--details).`;
+  const [are, them] = witnesses.length === 1 ? ['is', 'it'] : ['are', 'them'];
+  const names = joinNames(witnesses.map(({ name }) => `"${name}"`));
+  return `${names} ${are} not reached in scope '${result.scope}'. Other scopes or settings may reach ${them}.`;
+}
+
+const NOT_TYPE_CHECKED =
+  'Holds does not type-check models. The compiler may find the bug: npx --yes -p typescript tsc --noEmit';
+
+/** Summarises a counterexample whose reason is printed separately, and adds the facts that the reason omits. */
+function failureSummary(property: PropertyResult, report: CheckReport): readonly string[] {
+  const { name, state, path } = property;
+  // The history variable only repeats the steps, which the author's reason has summed up.
+  const readsOnlyHistory = report
+    .traceOf(property)
+    ?.property.reads?.every((read) => read.split('.')[0] === 'history');
+  const label = titleOf(property, report) === name ? '' : ` (${report.labels?.[name]})`;
+  return [
+    `"${name}"${label} fails ${path?.loop === undefined ? '' : 'in '}${traceLengthText(property, report)}.`,
+    ...(state === undefined || readsOnlyHistory
+      ? []
+      : [`In the last state: ${reasonSummary(state)}.`]),
+    ...[fairnessAdvice(property, report).trim()].filter(Boolean),
+  ];
+}
+
+const endsInStuttering = ({ path }: PropertyResult): boolean =>
+  path !== undefined && path.loop === path.steps.length;
+
+/** The length of a counterexample: `after 5 steps (a shortest counterexample)`, or `an infinite fair execution (…)`. */
+function traceLengthText(property: PropertyResult, report: CheckReport): string {
+  const { result } = report;
+  const trace = result.traitors === undefined ? undefined : report.traceOf(property);
+  if (trace)
+    return `after ${pluralise(storyOf(trace).steps.length, 'step')} (may not be the shortest)`;
+  const { steps = [], loop } = property.path ?? {};
+  return loop === undefined
+    ? `after ${pluralise(steps.length, 'step')}${lengthRemark(property, result)}`
+    : `an infinite fair execution (${describeLength(steps.length, loop)}${shorteningRemark(property, result, (text) => `; ${text}`)})`;
+}
+
+/** Why a property has failed, in a sentence. */
+export function failureText(property: PropertyResult, report: CheckReport): string {
+  if (property.status === 'unreachable' && isSingleScope(report))
+    return notInScopeText([property], report);
+  if (property.status === 'unreachable')
+    return `"${property.name}" is unreachable within these bounds, so the other properties may hold only vacuously.`;
+  const length = property.path?.steps.length ?? 0;
+  if (property.unconfirmed)
+    return `The search found a violation of "${property.name}" after ${pluralise(length, 'step')}, but was stopped before a replay confirmed it.`;
+  if (property.path?.loop !== undefined)
+    return `"${property.name}" is violated by ${traceLengthText(property, report)}: ${property.reason}.${fairnessAdvice(property, report)}`;
+  // The author's reason may leave out the state.
+  const state = property.state === undefined ? '' : reasonSummary(property.state);
+  return `"${property.name}" is violated ${traceLengthText(property, report)}${state && `, with ${state}`}${reasonText(property)}`;
+}
+
+function lengthRemark(property: PropertyResult, result: CheckResult): string {
+  const { prefix, steps = [] } = property.path ?? {};
+  if (property.foundByAudit) return '';
+  if (prefix === undefined)
+    return isShortest(result) && !property.foundByHunt
+      ? ' (a shortest counterexample)'
+      : shorteningRemark(property, result);
+  return prefix === steps.length
+    ? ', within the trace that the search was to continue'
+    : `, of which ${count(prefix)} come${prefix === 1 ? 's' : ''} from the trace${shorteningRemark(property, result)}`;
+}
+
+/** A remark on the length of a trace that a strategy other than breadth-first search has found. */
+function shorteningRemark(
+  property: PropertyResult,
+  result: CheckResult,
+  format = (text: string) => ` (${text})`,
+): string {
+  const { mayNotBeShortest, shortenedFrom } = shorteningOf(property, result);
+  if (!mayNotBeShortest) return '';
+  const from = shortenedFrom === undefined ? '' : `shortened from ${count(shortenedFrom)}, but `;
+  return format(`${from}may not be the shortest`);
+}
+
+/** Only a breadth-first search of ordinary states finds a shortest counterexample. */
+const isShortest = (result: CheckResult): boolean =>
+  result.strategy === 'bfs' && unitOf(result) === 'state';
+
+/** The end of a sentence about a violation: its reason, and where an exception was thrown. */
+function reasonText({ reason, stack: [frame] = [] }: PropertyResult): string {
+  if (reason === undefined) return '.';
+  const location = frame === undefined ? '' : ` It was thrown ${formatFrame(frame)}.`;
+  return `: ${reasonSummary(reason).replace(/\.?$/, '.')}${location}`;
+}
+
+function fairnessAdvice(property: PropertyResult, report: CheckReport): string {
+  if (staysPartitioned(property) && !property.isGoalUnreachable)
+    return " The partition never heals. To assume that it does, add weak('heal') to the property's fairness.";
+  return endsInStuttering(property) ? explainStuttering(property, report) : '';
+}
+
+/** Explains an execution that stutters forever. Unless it is deadlocked (`isStuck`), the property cannot already assume `weak(anyStep)`. */
+function explainStuttering(
+  { isStuck, isGoalUnreachable }: PropertyResult,
+  { result }: CheckReport,
+): string {
+  // That finding already explains why a task cannot continue.
+  if (result.diagnostics?.some(({ code }) => code === 'task-waits-forever')) return '';
+  if (isGoalUnreachable)
+    return ' From there, no steps without a fault or a restart can satisfy the property, so more fairness would not help.';
+  return isStuck
+    ? ' No step that changes the state is enabled there, so more fairness would not help.'
+    : ' Actions without a fairness assumption may never happen. To assume that the system keeps taking steps, add { fairness: weak(anyStep) } to the property.';
+}

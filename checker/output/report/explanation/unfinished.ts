@@ -1,0 +1,119 @@
+import { NO_EXCEPTION } from '../../../language/model/built-in-properties.ts';
+import { isNearlyDone } from '../../../search/engine/nearly-done.ts';
+import type { CheckResult, Stop } from '../../../search/engine/result.ts';
+import { isWitness } from '../../../search/semantics/evaluate-predicate.ts';
+import { manualPage } from '../command-line.ts';
+import { count, pluralise } from '../numbers.ts';
+import {
+  type CheckReport,
+  declaredLimitText,
+  exceedsDeclaredLimit,
+  expectationOf,
+  MISSED_BY_ENGINE,
+  progressNotes,
+  unitOf,
+} from '../outcome.ts';
+import { anyNetworkRemarks, searchesOf } from '../scopes-section.ts';
+import { byzantineAdvice } from '../summary/traitors.ts';
+
+/** Says where a limit stopped a search that found no violation, and what to do about it. */
+export function explainUnfinished(report: CheckReport): readonly string[] {
+  const { result, guidedOptions } = report;
+  const search = searchesOf(result).at(-1) ?? result;
+  if (isLivenessCutOff(search))
+    return [
+      `Every state was explored, but ${limitName(search)} ended the liveness check. No violation was found.`,
+      ...remedyRemarks(report),
+    ];
+  if (result.isUnchecked) return [`${explainStop(report)} No violation was found.`];
+  const stop = `${explainStop(report)} No violation was found, but the unexplored ${unitOf(result)}s may contain one.`;
+  if (isNearlyDone(search))
+    return [
+      stop,
+      'The new states were falling, so the search is probably nearly done: raise the limit.',
+      ...anyNetworkRemarks(report),
+    ];
+  return [
+    stop,
+    ...progressNotes(result),
+    ...anyNetworkRemarks(report),
+    ...byzantineAdvice(report),
+    ...remedyRemarks(report),
+    ...(guidedOptions ? [`To look for bugs that lie deeper, try ${guidedOptions}.`] : []),
+  ];
+}
+
+/** An engine reports a frontier only if it was stopped, and after the last state it has only liveness left to check. */
+const isLivenessCutOff = ({ complete, isUnchecked, frontier }: CheckResult): boolean =>
+  (complete || isUnchecked === true) && frontier !== undefined;
+
+function limitName({ stopped, heapLimit }: CheckResult): string {
+  if (stopped === 'time') return 'the time limit (--max-seconds)';
+  if (stopped === 'memory' && heapLimit !== undefined)
+    return `the JavaScript heap's limit of ${count(heapLimit)} MB (NODE_OPTIONS=--max-old-space-size)`;
+  return stopped === 'memory' ? 'the memory limit (--memory)' : 'the interruption';
+}
+
+export const remedyRemarks = ({ result, remedies = [] }: CheckReport): readonly string[] =>
+  result.parts
+    ? [...remedies, `To reduce the state space, see ${manualPage('how-to/state-space-explosion')}.`]
+    : [];
+
+/** A sentence on the other properties, if a violation or a limit ended the search early. */
+export function unfinishedRemark(report: CheckReport): readonly string[] {
+  const { complete, stopped, properties } = report.result;
+  if (complete) return [];
+  if (properties.some(({ foundByAudit }) => foundByAudit)) return [MISSED_BY_ENGINE];
+  const hasUndecided = properties.some(
+    ({ status, kind }) => status === 'undecided' && !isWitness(kind),
+  );
+  if (stopped !== undefined)
+    return [`${explainStop(report)}${hasUndecided ? ' The other properties are undecided.' : ''}`];
+  if (!hasUndecided || expectationOf(report) === 'as expected') return [];
+  // With --keep-going, only an exception ends a search that has reached no limit.
+  return properties.some(({ name }) => name === NO_EXCEPTION)
+    ? ['The search cannot continue past an exception, so the other properties are undecided.']
+    : [
+        'The search stopped at this violation. To check the other properties too, add --keep-going.',
+      ];
+}
+
+/** Says which `--disk` search ran out of memory, how much it needs, and how to resume it. */
+function outOfMemoryText(
+  { scope, scopes = [] }: CheckResult,
+  { states, megabytes }: NonNullable<CheckResult['memoryNeeded']>,
+): string {
+  const stopped = scope ?? scopes.find(({ memoryNeeded }) => memoryNeeded !== undefined)?.scope;
+  const where = stopped === undefined ? '' : ` of scope '${stopped}'`;
+  return `The search${where} ran out of memory, because the model's values stay in memory even with --disk. It needs about ${count(megabytes)} MB. Repeat the command with --memory ${megabytes} to resume from the ${pluralise(states, 'state')} on disk.`;
+}
+
+/**
+ * Why a search ended early, and which option extends it. `isUnchecked` means that it ended during the checks that follow the exploration.
+ */
+export function explainStop(report: CheckReport): string {
+  const { result, limits, seed, hasTimeBudget, declaredLimit } = report;
+  if (declaredLimit !== undefined && exceedsDeclaredLimit(report))
+    return declaredLimitText(declaredLimit, unitOf(result));
+  if (result.stopped === 'memory' && result.heapLimit !== undefined)
+    return `The search ran out of memory: the JavaScript heap, which stores the model's values, is limited to ${count(result.heapLimit)} MB. To double that, set NODE_OPTIONS=--max-old-space-size=${2 * result.heapLimit}.`;
+  if (result.memoryNeeded !== undefined) return outOfMemoryText(result, result.memoryNeeded);
+  if (result.isUnchecked)
+    return `Every state was explored, but ${limitName(result)} cut off the checks that follow a search, such as those for purity.`;
+  if (hasTimeBudget && result.stopped === 'time')
+    return 'The search was stopped because it was not going to finish within the time budget (--for).';
+  const reasons: Record<Stop, string> = {
+    states: `The search stopped at the limit of ${pluralise(limits.states ?? result.states, unitOf(result))} (--max-states).`,
+    depth: `The search stopped at the depth limit of ${pluralise(limits.depth ?? result.depth, 'step')} (--max-depth).`,
+    time: `The search stopped at the time limit of ${pluralise(limits.seconds ?? result.seconds, 'second')} (--max-seconds).`,
+    memory: `The search ran out of memory${limits.megabytes === undefined ? '' : ` (limit: ${count(limits.megabytes)} MB)`}. Raise the limit with --memory, or the JavaScript heap's with NODE_OPTIONS=--max-old-space-size.`,
+    disk: 'The disk is full. Free some space and repeat the command to resume the search.',
+    interrupted: 'The search was interrupted.',
+    'partial search exhausted': 'Every state was visited, but by a search that skips some checks.',
+    'continuations exhausted': 'Every state reachable from the end of the trace was explored.',
+    'workers ended':
+      'Every queue worker that took this search died before finishing it, most likely for lack of memory.',
+    'random walks never end': `Random walks (seed ${seed}) only sample the state space.`,
+  };
+  return result.stopped === undefined ? 'The search is not complete.' : reasons[result.stopped];
+}
