@@ -113,7 +113,7 @@ export interface Command {
   readonly line: string;
   /** The files at this point of the page. */
   readonly files: Files;
-  /** The verdict in the comment behind the command: `# HOLDS`. */
+  /** The verdict in the comment behind the command: `# HOLDS`, or `# add a fault: VIOLATED`. */
   readonly verdict: string | undefined;
   /** The output that follows the command; `…` stands for omitted text. */
   readonly output: string | undefined;
@@ -166,7 +166,7 @@ export function follow(page: string, before: Files = new Map()): Followed {
     const lines = inProse ? [inProse.replace(/^check/, 'npx holds $&')] : linesOf(language, code);
     return lines.map((one): Command => {
       const [line = '', comment = ''] = one.split(/ +# /);
-      const verdict = /^[A-Z]+$/.test(comment) ? comment : undefined;
+      const verdict = /(?:^|: )([A-Z]+)$/.exec(comment)?.[1];
       return { line, files: new Map(files), verdict, output, isInProse: inProse !== undefined };
     });
   });
