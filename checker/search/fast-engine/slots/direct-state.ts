@@ -19,13 +19,15 @@ class DirectState implements DirectReader {
   readonly direct = this;
   readonly isSample: boolean;
   readonly #slots: Slots;
-  readonly #vector: Int32Array;
+  /** A plain array, because a typed one of more than 64 bytes is allocated outside the heap, which is slow. */
+  readonly #vector: number[];
   #forActions: object | undefined;
   #forProperties: object | undefined;
 
   constructor(slots: Slots, vector: Int32Array) {
     this.#slots = slots;
-    this.#vector = vector.slice();
+    this.#vector = new Array(vector.length);
+    for (let slot = 0; slot < vector.length; slot++) this.#vector[slot] = vector[slot]!;
     this.isSample = isSampleState(vector);
   }
 

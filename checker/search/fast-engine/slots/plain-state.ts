@@ -8,10 +8,12 @@ import { sizeLimits } from '../size-limits.ts';
 import { type CollectionEntry, MAP } from './key-slots.ts';
 import { type Field, type Parts, widthOf } from './slots.ts';
 
+type Ids = Int32Array | readonly number[];
+
 /** @param collectionOf gives the value of a field that has one slot per key */
 export function plainState(
   parts: Parts,
-  vector: Int32Array,
+  vector: Ids,
   collectionOf: (field: Field) => object,
 ): object {
   const state: Record<string, unknown> = {};
@@ -23,7 +25,7 @@ export function plainState(
 }
 
 /** @param first the index in `vector` of the field's first slot */
-export function plainCollection(field: Field, vector: Int32Array, first: number): object {
+export function plainCollection(field: Field, vector: Ids, first: number): object {
   const width = widthOf(field);
   let hash = 0;
   for (let index = 0; index < width; index++)
@@ -39,7 +41,7 @@ export function plainCollection(field: Field, vector: Int32Array, first: number)
   return collection;
 }
 
-function decode({ keys = [], split, values }: Field, ids: Int32Array): object {
+function decode({ keys = [], split, values }: Field, ids: Ids): object {
   const entries: CollectionEntry[] = [];
   (split?.keys ?? keys).forEach((key, index) => {
     if (!split || ids[index] !== 0) entries.push([key, values.valueOf(ids[index]!)]);

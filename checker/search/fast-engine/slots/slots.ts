@@ -40,7 +40,7 @@ export interface Field {
   /** Interns the values of the field's slots. */
   readonly values: Interner;
   /** The cache of `plainCollection`, by a hash of the ids. */
-  readonly decoded: Map<number, { readonly ids: Int32Array; readonly collection: object }>;
+  readonly decoded: Map<number, { readonly ids: ArrayLike<number>; readonly collection: object }>;
 }
 
 /** A plain object that contains a split collection, at any depth. Its fields get slots of their own, like those of the state. */
