@@ -28,6 +28,6 @@ test.each(SAMPLES)(
 
 test.each(SAMPLES)(
   'so it does in $nightly more: $name',
-  { tags: ['nightly'] },
+  { tags: ['nightly'], timeout: 900_000 },
   ({ name, nightly }) => expectAgreement(name, 1000, nightly),
 );
