@@ -28,33 +28,39 @@ const derive = (
 });
 
 export class ReadRecorder {
-  readonly reads: Read[] = [];
+  readonly reads = new Set<Read>();
 
-  /** The proxies of whole fields, with their names. */
-  readonly #fields = new Map<unknown, unknown>();
+  /** For each proxy, the read of its presence, whose keys say where it came from. */
+  readonly #origins = new Map<unknown, Read>();
 
   /** Wraps a state in proxies that add to `reads`. */
   trackState(state: ModelState): object {
     return this.#trackPlain(state, { keys: [], resultIn: (whole) => whole });
   }
 
-  /** Counts the values that an action's changes copy to another place as read. */
-  noteCopies(changes: object): void {
-    for (const [field, value] of Object.entries(changes))
-      if (this.#fields.get(value) !== field) canonicalJson(value);
+  /** Counts the values that an action's changes copy to another place as read, but not those that they leave in place. */
+  noteCopies(changes: object, parentKeys: readonly string[] = []): void {
+    for (const [name, value] of Object.entries(changes)) {
+      const keys = [...parentKeys, name];
+      const origin = this.#origins.get(value);
+      if (origin && List(origin.keys).equals(List(keys))) this.reads.delete(origin);
+      else if (!origin && (isPlain(value) || Array.isArray(value))) this.noteCopies(value, keys);
+      else canonicalJson(value);
+    }
   }
 
   #track(value: unknown, read: Read): unknown {
     if (!isContainer(value)) {
-      this.reads.push(read);
+      this.reads.add(read);
       return value;
     }
     const proxy = isImmutable(value)
       ? this.#trackImmutable(value, read)
       : this.#trackPlain(value, read);
-    if (read.keys.length === 1) this.#fields.set(proxy, read.keys[0]);
+    const presence: Read = { ...read, resultIn: (state) => isContainer(read.resultIn(state)) };
+    this.#origins.set(proxy, presence);
     // No trap notices a test for the presence of an entry, as in `if (rows.get(id))`.
-    else this.reads.push({ ...read, resultIn: (state) => isContainer(read.resultIn(state)) });
+    if (read.keys.length > 1) this.reads.add(presence);
     return proxy;
   }
 
@@ -64,11 +70,13 @@ export class ReadRecorder {
     // A proxy cannot replace the fields of a frozen target.
     return new Proxy<object>(Array.isArray(value) ? [...value] : { ...value }, {
       ownKeys: (target) => {
-        if (read.keys.length > 0) this.reads.push(read);
+        if (read.keys.length > 0) this.reads.add(read);
         copied = new Set(Reflect.ownKeys(target));
         return [...copied];
       },
       get: (target, name) => {
+        if (name === 'with' && Array.isArray(target))
+          return (index: number, item: unknown) => this.#replaceItem(target, index, item, read);
         const get = (owner: object): unknown => Reflect.get(owner, name);
         if (typeof name !== 'string' || !Object.hasOwn(target, name) || copied.delete(name))
           return get(target);
@@ -76,6 +84,13 @@ export class ReadRecorder {
         return this.#track(get(target), derive(read, keys, get));
       },
     });
+  }
+
+  /** `array.with(index, item)` reads the new item. The others count only if the action reads them from the result. */
+  #replaceItem(array: object, index: number, item: unknown, read: Read): unknown {
+    const replace = (owner: object): unknown => Array.prototype.with.call(owner, index, item);
+    canonicalJson(item);
+    return this.#track(replace(array), derive(read, [], replace));
   }
 
   #trackImmutable(value: object, read: Read): object {
@@ -87,7 +102,7 @@ export class ReadRecorder {
           return (...args: readonly unknown[]) => this.#call(value, name, args, read);
         if (isRecord(value) && value.has(String(name)))
           return this.#track(member, derive(read, [name], get));
-        this.reads.push(name === 'size' ? derive(read, [], get) : read);
+        this.reads.add(name === 'size' ? derive(read, [], get) : read);
         return member;
       },
     });
@@ -99,11 +114,11 @@ export class ReadRecorder {
     const { access, keys = [] } = keyedAccess(target, String(method), args) ?? {};
     if (access === 'get' || access === 'has') return this.#track(result, derive(read, keys, call));
     if (access === 'update')
-      this.reads.push(derive(read, keys, (owner) => getIn(owner, List(keys))));
+      this.reads.add(derive(read, keys, (owner) => getIn(owner, List(keys))));
     if (access !== undefined) return result;
     // A callback or a lazy result may reveal more than can be compared.
     const isOpaque = typeof result === 'object' || args.some((arg) => typeof arg === 'function');
-    this.reads.push(isOpaque ? read : derive(read, [], call));
+    this.reads.add(isOpaque ? read : derive(read, [], call));
     return result;
   }
 }

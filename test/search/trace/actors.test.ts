@@ -72,8 +72,8 @@ test('a number or a string is an acting member if the state has a part for it', 
   );
   expect(lanesOf(trace)).toEqual(['0', '1', 'a', 'b']);
   expect(stepsOf(trace)).toEqual([
-    '1  0  raise: flags[1] is false; flags false → true',
-    '2  1  raise: flags[0] is true; flags false → true',
+    '1  0  raise: flags false → true',
+    '2  1  raise: flags false → true',
     '3  b  enter: flags is [true, true]; places out → in',
     '4     pass 8: turn 0 → 8',
   ]);

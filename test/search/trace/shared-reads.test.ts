@@ -14,17 +14,18 @@ const initial = {
   record: { epoch: 0, start: 0 },
   list: List([0, 0]),
   flags: [false, false],
+  rows: [{ count: 0 }, { count: 0 }],
   members: Set<number>(),
 };
 type State = typeof initial;
 
 /** The reads of a step, after which another changes every part of the state but `constant`. */
-function readsOf(read: (state: State) => unknown): readonly string[] {
+function readsOf(change: (state: State) => Partial<State>): readonly string[] {
   const model = system({
     name: 'reads',
     define: () =>
       behaviour<State>(initial, {
-        read: (state) => state.at === 0 && { ...state, at: 1, seen: `${read(state)}` },
+        read: (state) => state.at === 0 && { ...state, at: 1, ...change(state) },
         write: ({ at }) =>
           at === 1 && {
             at: 2,
@@ -32,6 +33,7 @@ function readsOf(read: (state: State) => unknown): readonly string[] {
             record: { epoch: 1, start: 1 },
             list: List([1, 1]),
             flags: [true, true],
+            rows: [{ count: 2 }, { count: 2 }],
             members: Set([1]),
           },
       }),
@@ -60,7 +62,38 @@ test.each<[string, (state: State) => unknown, string[]]>([
   ['an entry of an array', ({ flags }) => flags[1], ['flags[1] is false']],
   ['a member of a set', ({ members }) => members.has(1), ['members[1] is absent']],
 ])('a step reads %s', (_, read, expected) => {
-  expect(readsOf(read)).toEqual(expected);
+  expect(readsOf((state) => ({ seen: `${read(state)}` }))).toEqual(expected);
+});
+
+test.each<[string, (state: State) => Partial<State>, string[]]>([
+  ['no value that with() keeps', ({ flags }) => ({ flags: flags.with(0, true) }), []],
+  ['no object that with() keeps', ({ rows }) => ({ rows: rows.with(0, { count: 1 }) }), []],
+  [
+    'no object that map() keeps',
+    ({ rows }) => ({ rows: rows.map((row, index) => (index === 0 ? { count: 1 } : row)) }),
+    [],
+  ],
+  ['no object that a spread keeps', ({ rows }) => ({ rows: [...rows, { count: 1 }] }), []],
+  [
+    'the objects that it moves',
+    ({ rows }) => ({ rows: [{ count: 1 }, ...rows] }),
+    ['rows[1] is {count 0}'],
+  ],
+  [
+    'an object that it inspects and keeps',
+    ({ rows }) => ({ rows: rows.map((row, index) => (row.count === index ? { count: 1 } : row)) }),
+    ['rows[1] is {count 0}'],
+  ],
+  [
+    'what it takes from the result of with()',
+    ({ flags }) => {
+      const next = flags.with(0, true);
+      return { flags: next, seen: `${next.every(Boolean)}` };
+    },
+    ['flags[1] is false'],
+  ],
+])('a step that changes an array reads %s', (_, change, expected) => {
+  expect(readsOf(change)).toEqual(expected);
 });
 
 const before = {
@@ -71,6 +104,7 @@ const before = {
   plain: { a: { credit: 1, name: 'x' } },
   served: Set([1]),
   list: List([1, 2]),
+  items: [{ count: 1 }, { count: 2 }],
   same: 1,
 };
 const after: typeof before = {
@@ -78,6 +112,7 @@ const after: typeof before = {
   plain: { a: { credit: 0, name: 'x' } },
   served: Set([1, 2]),
   list: List([1, 3]),
+  items: [{ count: 1 }, { count: 3 }],
   same: 1,
 };
 
@@ -105,6 +140,9 @@ const READS: readonly ((state: typeof before) => unknown)[] = [
   ({ list }) => list.includes(2),
   ({ list }) => list.first(),
   ({ list }) => list.get(-1),
+  ({ items }) => items.with(0, { count: 0 }),
+  ({ items }) => items.with(1, { count: 0 }),
+  ({ items }) => items.map((item) => item),
   ({ same }) => same,
 ];
 
