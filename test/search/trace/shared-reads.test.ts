@@ -15,6 +15,7 @@ const initial = {
   list: List([0, 0]),
   flags: [false, false],
   rows: [{ count: 0 }, { count: 0 }],
+  draft: { count: 1 },
   members: Set<number>(),
 };
 type State = typeof initial;
@@ -34,6 +35,7 @@ function readsOf(change: (state: State) => Partial<State>): readonly string[] {
             list: List([1, 1]),
             flags: [true, true],
             rows: [{ count: 2 }, { count: 2 }],
+            draft: { count: 2 },
             members: Set([1]),
           },
       }),
@@ -74,6 +76,11 @@ test.each<[string, (state: State) => Partial<State>, string[]]>([
     [],
   ],
   ['no object that a spread keeps', ({ rows }) => ({ rows: [...rows, { count: 1 }] }), []],
+  [
+    'the object that it gives to with()',
+    ({ rows, draft }) => ({ rows: rows.with(0, draft) }),
+    ['draft is {count 1}'],
+  ],
   [
     'the objects that it moves',
     ({ rows }) => ({ rows: [{ count: 1 }, ...rows] }),
