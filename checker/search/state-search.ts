@@ -4,6 +4,7 @@ import type { EngineResult } from './engine/result.ts';
 import { searchWithEngine } from './engine-pipeline.ts';
 import { fastEngine } from './fast-engine/index.ts';
 import { withFewerFaults } from './fewer-faults.ts';
+import { withFoldedSearch } from './folded-search.ts';
 import { limitsAfter, startStopwatch } from './limits/stopwatch.ts';
 import { referenceEngine } from './reference-engine/index.ts';
 import type { SearchKind } from './search-kind.ts';
@@ -29,15 +30,17 @@ export const stateSearch: SearchKind<EngineResult> = {
     const engine = options.engine === 'reference' ? referenceEngine : fastEngine;
     const seconds = startStopwatch();
     const result = await searchWithEngine(withPrefixSupport(engine), configuration, options);
+    const remaining = () => ({ ...options, limits: limitsAfter(options.limits, seconds()) });
     // The other strategies shorten their traces, which removes needless faults too.
-    if (options.strategy !== 'bfs' || options.prefix || skips(options, 'shortening')) return result;
+    const isShortened =
+      options.strategy === 'bfs' && !options.prefix && !skips(options, 'shortening');
     const properties = [];
-    for (const property of result.properties) {
-      const limits = limitsAfter(options.limits, seconds());
+    for (const property of result.properties)
       properties.push(
-        await withFewerFaults(engine, configuration, property, { ...options, limits }),
+        isShortened
+          ? await withFewerFaults(engine, configuration, property, remaining())
+          : property,
       );
-    }
-    return { ...result, properties };
+    return withFoldedSearch(configuration, { ...result, properties }, remaining());
   },
 };

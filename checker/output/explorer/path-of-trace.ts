@@ -1,6 +1,7 @@
 import stringify from 'json-stable-stringify';
 import type { Configuration } from '../../language/spec/configuration.ts';
 import { selectionOf } from '../../language/spec/selection.ts';
+import { allowingFolds } from '../../search/semantics/foldable.ts';
 import { transitionKey } from '../../search/semantics/transition-text.ts';
 import { traceStep } from '../../search/trace/build-trace.ts';
 import {
@@ -21,7 +22,7 @@ export function pathOfTrace(configuration: Configuration, trace: Trace): Explore
   if (initials[start] === undefined) return undefined;
   const effects = trace.steps.map(effectOf);
   const executions = followTransitions(
-    configuration,
+    allowingFolds(configuration),
     [initials[start]],
     trace.steps.map(({ transition }) => transition),
     (execution, index) => isSame(effectOf(traceStep(execution, index, undefined)), effects[index]),

@@ -6,6 +6,7 @@ import { configure } from '../../language/spec/configuration.ts';
 import { selectionOf } from '../../language/spec/selection.ts';
 import type { Spec } from '../../language/spec/spec.ts';
 import { unknownName } from '../../language/suggestions.ts';
+import { allowingFolds } from '../../search/semantics/foldable.ts';
 import { initialExecutions } from '../../search/trace/execution.ts';
 import type { ExplorerPath } from './path.ts';
 import { StateNode } from './state-node.ts';
@@ -50,7 +51,7 @@ export class PathReplayer {
   #startsOf(spec: Spec, path: ExplorerPath): readonly StateNode[] {
     const key = JSON.stringify(selectionOf(path));
     return getOrCreate(this.#starts, key, () => {
-      const configuration = configure(spec, path);
+      const configuration = allowingFolds(configure(spec, path));
       return initialExecutions(configuration).map(
         (execution) => new StateNode(configuration, execution),
       );

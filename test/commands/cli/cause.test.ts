@@ -185,6 +185,8 @@ const lagging = spec(
     synchronous: true,
     faults: { crash: 1, restart: 1 },
     crashing: ['follower'],
+    // Wide gaps are not folded with connections, so the property stays undecided.
+    connections: 'all',
     rising: { term: 2 },
   },
 );

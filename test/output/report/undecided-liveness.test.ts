@@ -94,6 +94,8 @@ test.each([
     synchronous: true,
     rising: { term: 2 },
     faults: { crash },
+    // Wide gaps are not folded with connections, so the property stays undecided.
+    connections: ['ask'],
     crashing: ['voter'],
     properties: [
       eventually('it leads', (state) => state.candidate.some(({ leads }) => leads), {

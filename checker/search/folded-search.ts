@@ -1,0 +1,177 @@
+/**
+ * An old rising number that stays while the others rise exceeds every spread, and so leaves liveness undecided. A second search then folds
+ * the widest gap instead of pruning the step: see `fast-engine/reduction/rising/gap-folder.ts`.
+ */
+
+import {
+  DependsOnGap,
+  FunctionFailed,
+  LimitReached,
+  NotShiftInvariant,
+} from '../language/errors.ts';
+import { isLiveness } from '../language/property/property.ts';
+import type { Configuration, Folding } from '../language/spec/configuration.ts';
+import { recordDistances } from '../language/values/rising.ts';
+import { REJECTED_BY_REPLAY } from './confirm.ts';
+import { skips } from './engine/purposes.ts';
+import type {
+  EngineResult,
+  PropertyResult,
+  SearchOptions,
+  SearchProgress,
+} from './engine/result.ts';
+import { searchFor } from './engine/search-for.ts';
+import { stopConditionFor } from './engine/stop-condition.ts';
+import { searchWithEngine } from './engine-pipeline.ts';
+import { fastEngine } from './fast-engine/index.ts';
+import { limitsAfter, startStopwatch } from './limits/stopwatch.ts';
+import { foldingObstacle, spreadsOf } from './semantics/foldable.ts';
+
+/** The spread may have been all that kept a model finite, so the states of the second search are limited by those of the first. */
+const GROWTH = { factor: 30, allowance: 50_000 };
+
+/** The limit on the different long distances by which a model advances its numbers. Each adds tests to every call. */
+const MAX_DISTANCES = 16;
+
+/**
+ * Adds to the result of a search what a folded search decides, or why that decides nothing.
+ * @param options those of the first search, with the limits that remain
+ */
+export async function withFoldedSearch(
+  configuration: Configuration,
+  first: EngineResult,
+  options: SearchOptions,
+): Promise<EngineResult> {
+  if (skips(options, 'folding') || !needsFolding(configuration, first, options)) return first;
+  const obstacle = options.disk ? '--disk' : foldingObstacle(configuration);
+  if (obstacle !== undefined)
+    return { ...first, foldingFailure: `it does not support ${obstacle}` };
+  const states = GROWTH.factor * first.states + GROWTH.allowance;
+  const second = await searchWithNarrowestFolds(configuration, options, states);
+  return typeof second === 'string'
+    ? { ...first, foldingFailure: second }
+    : combine(configuration, first, second);
+}
+
+const isOpen = ({ kind, status }: PropertyResult): boolean =>
+  isLiveness(kind) && status === 'undecided';
+
+function needsFolding(
+  configuration: Configuration,
+  result: EngineResult,
+  options: SearchOptions,
+): boolean {
+  const { complete, stopped, rising, properties } = result;
+  if (!complete || stopped || !rising || !properties.some(isOpen)) return false;
+  const violated = properties.flatMap(({ status }, index) => (status === 'violated' ? index : []));
+  return (
+    !stopConditionFor(configuration, options)(violated) &&
+    prunedFamilies(configuration, result).length > 0
+  );
+}
+
+const prunedFamilies = (
+  configuration: Configuration,
+  { limits }: EngineResult,
+): readonly string[] =>
+  spreadsOf(configuration)
+    .filter((spread) => limits.some(({ name, cut }) => name === spread.name && cut > 0))
+    .map(({ family }) => family);
+
+/** Searches with ever wider folds, until the model cannot tell apart the widths that one stands for. Returns the reason if that fails. */
+async function searchWithNarrowestFolds(
+  configuration: Configuration,
+  options: SearchOptions,
+  states: number,
+): Promise<EngineResult | string> {
+  const seconds = startStopwatch();
+  const spread = Math.max(...spreadsOf(configuration).map(({ limit }) => limit));
+  const distances = new Set<number>();
+  const stopRecording = recordDistances(distances);
+  try {
+    for (let minGap = 1; distances.size <= MAX_DISTANCES; ) {
+      const folding = { minGap, distances: [...distances] };
+      const remaining = { ...options, limits: limitsAfter(options.limits, seconds()) };
+      const result = await searchOnce(configuration, folding, remaining, states).catch(asFailure);
+      if (result instanceof DependsOnGap && minGap < spread) minGap++;
+      else if (result instanceof Error) return result.message.replace(/\.?(\n.*)?$/s, '');
+      // A search that has met a new distance is repeated, so that every call is tested with it.
+      else if (result.stopped || distances.size === folding.distances.length) return result;
+    }
+    return `the model calls plus() with more than ${MAX_DISTANCES} long distances`;
+  } finally {
+    stopRecording();
+  }
+}
+
+function searchOnce(
+  configuration: Configuration,
+  folding: Folding,
+  parent: SearchOptions,
+  states: number,
+): Promise<EngineResult> {
+  const { seed, keepGoing = false } = parent;
+  const onProgress = (progress: SearchProgress) =>
+    parent.onProgress?.({ restart: 'with wide gaps folded', ...progress });
+  return searchFor(
+    'folding',
+    parent,
+    { ...configuration, folding },
+    { strategy: 'bfs', seed, keepGoing, onProgress, limits: { states } },
+    (scope, options) => searchWithEngine(fastEngine, scope, options),
+  );
+}
+
+/** @throws the error, unless folding may be its cause. Folded states have numbers that the real model need not reach */
+function asFailure(error: unknown): Error {
+  for (const kind of [DependsOnGap, NotShiftInvariant, FunctionFailed, LimitReached])
+    if (error instanceof kind) return error;
+  throw error;
+}
+
+/** The second search decides the open liveness properties, and may add violations. All other results stay those within the spread. */
+function combine(
+  configuration: Configuration,
+  first: EngineResult,
+  second: EngineResult,
+): EngineResult {
+  const properties = second.properties.map((later, index) => {
+    const earlier = first.properties[index];
+    if (earlier === undefined) return later;
+    const isNew =
+      later.status === 'violated'
+        ? earlier.status !== 'violated'
+        : later.status === 'holds' && isOpen(earlier);
+    return isNew ? later : earlier;
+  });
+  const foldingFailure = properties.some(isOpen) ? explainFailure(second) : undefined;
+  if (properties.every((property, index) => property === first.properties[index]))
+    return { ...first, foldingFailure, ...(isCutOff(second) && { stopped: second.stopped }) };
+  // A variable that the first search has changed need not change again.
+  const impurities = first.findings?.filter(({ code }) => code === 'hidden-state') ?? [];
+  return {
+    ...second,
+    properties,
+    findings: [...(second.findings ?? []), ...impurities],
+    audit: first.audit,
+    folded: prunedFamilies(configuration, first),
+    foldingFailure,
+  };
+}
+
+const isCutOff = ({ stopped }: EngineResult): boolean =>
+  stopped === 'interrupted' || stopped === 'time';
+
+function explainFailure({
+  stopped,
+  complete,
+  limits,
+  properties,
+}: EngineResult): string | undefined {
+  if (stopped === 'interrupted') return 'it was interrupted';
+  if (stopped !== undefined) return `it reached its limit on ${stopped}`;
+  if (!complete) return undefined;
+  const rejected = properties.find(({ reason }) => reason === REJECTED_BY_REPLAY);
+  const pruning = limits.filter(({ cut }) => cut > 0).map(({ name }) => name);
+  return rejected?.reason ?? `a bound (${pruning.join(' or ')}) still prunes steps`;
+}
