@@ -210,7 +210,7 @@ describe('warnings', () => {
     ];
     const { out } = await run(['check', 'users'], [specOf(waits, ends)]);
     expect(out).toContain('task-waits-forever');
-    expect(out).not.toContain('weak(anyStep)');
+    expect(out).not.toContain('#missing-fairness');
   });
 
   test('a constant result explains an unreachable witness', async () => {

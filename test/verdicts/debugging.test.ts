@@ -115,7 +115,7 @@ test.each([
     });
     const { outcome, report } = await checked(kettleSpec);
     expect(outcome).toBe('violated');
-    expect(report.includes('weak(anyStep)')).toBe(isAdvised);
+    expect(report.includes('#missing-fairness')).toBe(isAdvised);
   },
 );
 

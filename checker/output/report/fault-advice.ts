@@ -1,9 +1,8 @@
-/** Explains the counterexamples that may be due to the settings of a fault, or to missing fairness for its end. */
+/** Explains the counterexamples that may be due to the settings of a fault. */
 
 import { UNLIMITED } from '../../language/model/parameters.ts';
 import { faultSettingsOf } from '../../language/spec/faults.ts';
 import { joinNames } from '../../language/values/format.ts';
-import type { PropertyResult } from '../../search/engine/result.ts';
 import { downAtEnd } from '../../search/trace/phrases.ts';
 import type { Trace } from '../../search/trace/trace.ts';
 import { type CheckReport, expectationOf, failureToShow } from './outcome.ts';
@@ -35,11 +34,4 @@ function missingRestarts(trace: Trace): readonly string[] {
   return [
     `${joinNames(down)} cannot restart within the budget restart=${used}. To allow that, use --set restart=${used + down.length}.`,
   ];
-}
-
-/** Whether a partition begins before the cycle of an infinite execution, and never heals. */
-export function staysPartitioned({ path }: PropertyResult): boolean {
-  const kinds = path?.steps.map(({ transition }) => transition.kind) ?? [];
-  const start = kinds.lastIndexOf('partition');
-  return start > kinds.lastIndexOf('heal') && start < (path?.loop ?? 0);
 }

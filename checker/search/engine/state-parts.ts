@@ -16,12 +16,8 @@ export interface StatePart {
   readonly sample?: number;
   /** Its maximum value (for a collection, its size) in the first half of the sampled states, and in all of them. */
   readonly most: readonly [early: number, late: number];
-  /** How often that maximum rose; 0 if it did so only at the start of the search. */
+  /** How often that maximum rose; 0 if it did so only at the start of the search, or if the number of processes limits it. */
   readonly rises: number;
-  /** If it is growing, its lowest positive values or sizes, in ascending order. */
-  readonly lowest?: readonly number[];
-  /** What follows the name in an expression for its size. Undefined if it is not always a number or a collection, or cannot keep growing. */
-  readonly accessor?: '' | '.size' | '.length' | undefined;
 }
 
 /** What the fast engine has learnt about a model whose search has not finished. */
@@ -32,7 +28,7 @@ export interface StateProfile {
 }
 
 /** The part that counts the notices that one process awaits about one peer. */
-export const NOTICES = 'pending disconnect notices';
+const NOTICES = 'pending disconnect notices';
 
 /** The part that counts the equal messages on one link. */
 export const COPIES = 'copies of one message in flight';
@@ -43,10 +39,24 @@ export const MESSAGE = 'any message';
 /** The end of the names of the parts that are the messages of one kind. */
 const IN_FLIGHT = ' messages in flight';
 
-const MAX_LOWEST = 32;
+/** The end of the names of the parts that count the keys of an object. Such a part is listed only if it grows. */
+const KEYS = ' (number of keys)';
 
 /** Whether a maximum has risen again and again. No finite search can show that it would rise forever. */
 export const isGrowing = ({ rises }: StatePart): boolean => rises >= 3;
+
+/**
+ * The growing parts that may make a model infinite, the fastest first. The fields of messages mostly repeat what processes store, so they
+ * come last. The number of messages is left out, because it cannot grow forever unless their fields or their copies do.
+ */
+export function growingParts(parts: readonly StatePart[] = []): readonly StatePart[] {
+  const isProtocol = parts.some(({ name }) => name === COPIES);
+  const rank = ({ name, rises }: StatePart) => (name.startsWith(MESSAGE) ? 0 : rises);
+  return parts
+    .filter(isGrowing)
+    .filter(({ name }) => !(isProtocol && name === 'network') && !name.endsWith(IN_FLIGHT))
+    .sort((a, b) => rank(b) - rank(a));
+}
 
 /** Whether the messages of one kind take more values than any field. The whole network and the fields of messages do not compete. */
 export function areMessagesLargest(parts: readonly StatePart[] = []): boolean {
@@ -73,10 +83,10 @@ export function statePartsOf(
       })
       .map((value) => ({ ...value, index })),
   );
-  return [...groupBy(measured, ({ name }) => name)].map(([name, all]) => {
+  return [...groupBy(measured, ({ name }) => name)].flatMap(([name, all]) => {
     let [early, late, rises] = [0, 0, 0];
     for (const value of all) {
-      if (value.size > late && value.index > 0) rises++;
+      if (value.size > late && value.index > 0 && !value.isLimited) rises++;
       late = Math.max(late, value.size);
       if (value.index < states.length / 2) early = late;
     }
@@ -84,21 +94,17 @@ export function statePartsOf(
       all.map(({ json }) => (typeof json === 'object' ? stringifyJson(json) : json)),
     ).size;
     if (all.some(({ size, index }) => size === late && index < opening)) rises = 0;
-    const accessor = commonAccessor(all);
-    const part: StatePart = { name, values, most: [early, late], rises, accessor };
-    if (!isGrowing(part)) return part;
-    const sizes = [...new Set(all.map(({ size }) => size))].filter((size) => size > 0);
-    return { ...part, lowest: sizes.sort((a, b) => a - b).slice(0, MAX_LOWEST) };
+    const part: StatePart = { name, values, most: [early, late], rises };
+    return name.endsWith(KEYS) && !isGrowing(part) ? [] : part;
   });
 }
 
-interface MeasuredValue extends Pick<StatePart, 'name' | 'accessor'> {
+interface MeasuredValue {
+  readonly name: string;
   readonly json: Json;
   readonly size: number;
+  readonly isLimited?: boolean;
 }
-
-const commonAccessor = ([first, ...others]: readonly MeasuredValue[]) =>
-  others.every(({ accessor }) => accessor === first?.accessor) ? first?.accessor : undefined;
 
 function noticesPart(json: Json): MeasuredValue {
   // This is the form that `jsonOfProtocolState` gives the ends of connections.
@@ -125,19 +131,14 @@ function networkParts(json: Json): readonly MeasuredValue[] {
 
 function flattenParts(name: string, json: Json): readonly MeasuredValue[] {
   const shape = decodeJson(json);
-  const sizeField = hasTag(json, '#array') ? '.length' : '.size';
   const collection = (elements: readonly Json[], key?: Json): readonly MeasuredValue[] => [
     // A set of processes, or a map from them, is no larger than the system.
-    { name, json, size: elements.length, accessor: hasTag(key, '#id') ? undefined : sizeField },
+    { name, json, size: elements.length, isLimited: isObject(key) && '#id' in key },
     ...elements.flatMap((element) => flattenParts(`${name}[]`, element)),
   ];
   switch (shape.kind) {
     case 'scalar':
-      return [
-        typeof json === 'number'
-          ? { name, json, size: json, accessor: '' }
-          : { name, json, size: 0 },
-      ];
+      return [{ name, json, size: typeof json === 'number' ? json : 0 }];
     case 'list':
       return collection(shape.items);
     case 'set':
@@ -147,12 +148,17 @@ function flattenParts(name: string, json: Json): readonly MeasuredValue[] {
         shape.entries.map(([, value]) => value),
         shape.entries[0]?.[0],
       );
-    case 'record':
-      // A field with # is added by the checker, such as `#down`. It wraps the state of the process.
-      return Object.entries(shape.fields).flatMap(([field, fieldValue]) =>
-        flattenParts(field.startsWith('#') ? name : `${name}.${field}`, fieldValue),
-      );
+    case 'record': {
+      const fields = Object.entries(shape.fields);
+      const size = fields.length;
+      return [
+        // The keys of a message depend on its kind.
+        { name: name + KEYS, json: size, size, isLimited: name === MESSAGE },
+        // A field with # is added by the checker, such as `#down`. It wraps the state of the process.
+        ...fields.flatMap(([field, value]) =>
+          flattenParts(field.startsWith('#') ? name : `${name}.${field}`, value),
+        ),
+      ];
+    }
   }
 }
-
-const hasTag = (json: Json | undefined, tag: string): boolean => isObject(json) && tag in json;

@@ -83,19 +83,22 @@ test('--all names a new spec, and the command that updates only that one', async
 const underNpm = (line: string, environment: Record<string, string>) =>
   check(line, { environment, npmOptions: optionsConsumedByNpm(environment) });
 
-test.each<[string, Record<string, string>, string]>([
-  ['room', { npm_config_guests: '3' }, 'room -- --set guests=3'],
-  ['room 3', { npm_config_guests: 'true' }, 'room -- --set guests=VALUE'],
-  ['room', { npm_config_locked: '' }, 'room -- --set locked=false'],
-  ['lock-server', { npm_config_tornwrite: '1' }, 'lock-server -- --set tornWrite=1'],
-  ['room', { npm_config_symmetry: '' }, 'room -- --symmetry=off'],
-])('a forgotten -- stops check %s with %j', async (line, environment, command) => {
-  expect(await underNpm(line, environment)).toMatchObject({
-    code: 2,
-    out: '',
-    err: expect.stringContaining(`npm run check ${command}\n`),
-  });
-});
+test.each<[string, Record<string, string>, number, string]>([
+  ['room', { npm_config_guests: '3' }, 0, 'room -- --set guests=3'],
+  ['room', { npm_config_guests: 'max' }, 0, 'room -- --set guests=VALUE'],
+  ['room 3', { npm_config_guests: 'true' }, 2, 'room -- --set guests=VALUE'],
+  ['room', { npm_config_locked: '' }, 0, 'room -- --set locked=false'],
+  ['lock-server', { npm_config_tornwrite: '1' }, 0, 'lock-server -- --set tornWrite=1'],
+  ['room', { npm_config_symmetry: '' }, 2, 'room -- --symmetry=off'],
+])(
+  'check %s with %j exits with %i, and names the -- that may be missing',
+  async (line, environment, code, command) => {
+    expect(await underNpm(line, environment)).toMatchObject({
+      code,
+      err: expect.stringContaining(`npm run check ${command}\n`),
+    });
+  },
+);
 
 test('settings of npm itself, and those that a script passes on, stop nothing', async () => {
   const environment = {
@@ -107,6 +110,7 @@ test('settings of npm itself, and those that a script passes on, stop nothing', 
 });
 
 test.each([
+  [{ npm_config_threads: '4' }, '--workers'],
   [{ npm_config_depth: '10' }, '--max-depth'],
   [{ npm_config_force: 'true', npm_config_loglevel: 'silent' }, '--strategy=dfs'],
 ])('%j may be meant for npm, so the check runs with a warning', async (environment, option) => {

@@ -1,6 +1,5 @@
 import { expect, test } from 'vitest';
 import { atMost, type Spec, spec, vocabulary, weak } from '../../../checker/index.ts';
-import { fencingSpec } from '../../../specs/fencing.ts';
 import { paxosSpec } from '../../../specs/paxos.ts';
 import { twoPhaseCommitSpec } from '../../../specs/two-phase-commit.ts';
 import { checkCommand } from '../../commands/cli/fake-io.ts';
@@ -18,7 +17,7 @@ test('a violated property that reads the count of an unlimited fault is explaine
 test('a partition that never heals gets advice that works', async () => {
   const { text } = await commit('partition=1');
   expect(text).toContain('inquire (participant) changes nothing');
-  expect(text).toContain("add weak('heal')");
+  expect(text).toMatch(/not weakly fair: [^.]*'heal'/);
   expect(text).not.toContain('anyStep');
   const properties = twoPhaseCommitSpec.properties.map((one) =>
     'fairness' in one && one.fairness?.length
@@ -73,10 +72,4 @@ test('a process is not idle if a symmetric one takes its steps', async () => {
   const { text } = await checkCommand(picking);
   expect(text).toContain('(3 distinct states), with symmetry');
   expect(text).not.toContain('never took');
-});
-
-test('the command for a matching scope keeps the settings that it lacks', async () => {
-  const options = ['--scope=the holder is paused', '--set=crash=1,restart=1,tornWrite=1'];
-  const { err } = await checkCommand(fencingSpec, ...options);
-  expect(err).toContain('--scope "each fault once" --set tornWrite=1\n');
 });

@@ -57,7 +57,7 @@ test('a violation is a stem and a cycle, or stops', () => {
   expect(explainVerdict(violated)).toMatchInlineSnapshot(`
     [
       ""everyone is answered" is violated by an infinite fair execution (5 steps, then 4 steps forever): from step 2 onwards, the condition is never true for client-1.",
-      ""the lock is free again" is violated by an infinite fair execution (3 steps, then stops): from step 1 onwards, the condition is never true again. Actions without a fairness assumption may never happen. To assume that the system keeps taking steps, add { fairness: weak(anyStep) } to the property.",
+      ""the lock is free again" is violated by an infinite fair execution (3 steps, then stops): from step 1 onwards, the condition is never true again.",
       ""a leader is elected" is undecided within the bounds: what follows there is not known.",
     ]
   `);

@@ -1,6 +1,7 @@
 import { expect, test } from 'vitest';
 import { checkCommand } from '../../commands/cli/fake-io.ts';
 import { roomSpec } from '../../commands/cli/small-specs.ts';
+import { barrier } from './cases/barrier.ts';
 
 const scoped = {
   ...roomSpec,
@@ -18,8 +19,13 @@ test("a report says where --set overrides a scope's own value", async () => {
 
 test('a scope that has the requested value is named first, even a deep one', async () => {
   const { err, events } = await checkCommand(scoped, '--set', 'guests=4');
-  expect(err).toMatch(/^The scope 'four' already has guests=4\. .*\n.* --scope four\n/);
+  expect(err).toBe("The scope 'four' declares guests=4, but its other settings may differ.\n\n");
   expect(events[0]).toBe('err');
+});
+
+test('a chosen scope that is violated does not lead to one that holds', async () => {
+  const checked = await checkCommand(barrier, '--scope=three nodes', '--set=duplication=1');
+  expect(checked).toMatchObject({ code: 1, err: '' });
 });
 
 test.each(['--set guests=1', '--scope four --set guests=4'])(

@@ -4,14 +4,14 @@ import {
   atMostOverall,
   behaviour,
   eventually,
-  rising,
   spec,
   system,
-  vocabulary,
   weak,
 } from '../../../checker/index.ts';
 import { checkConfiguration } from '../../../checker/search/check.ts';
 import { checkCommand, type Outside, run } from '../../commands/cli/fake-io.ts';
+import { leaderAfterCrash } from './cases/leader-after-crash.ts';
+import { slowReader } from './cases/slow-reader.ts';
 
 /** Checks a counter that a bound stops before its goal. Each state has `choices` equal steps. */
 async function report(limit: number, choices: number, outside: Outside = {}) {
@@ -39,7 +39,7 @@ test('an undecided property shows its pruned execution, or says that it is missi
   expect(near).toContain('prunes the next step');
   expect(near).not.toContain('No such execution is shown');
   // The search for the execution gives up after 40,000 transitions.
-  expect(await report(410, 100)).toMatch(/No such execution is shown.*Liveness when terms grow/);
+  expect(await report(410, 100)).toMatch(/No such execution is shown.*#undecided-liveness/);
 });
 
 test('a time limit that ends the liveness check is not blamed on the search', async () => {
@@ -59,52 +59,19 @@ test('a time limit that ends the liveness check is not blamed on the search', as
 });
 
 test.each([
-  [0, 'Part of the state keeps an old term'],
-  [1, 'The crashed process voter keeps an old term'],
-])('with %i crashes, a model with rising numbers is told what lags', async (crash, reason) => {
-  const Term = rising('term');
-  const { role, protocol, step, send, start } = vocabulary<
-    { kind: 'ask' | 'vote' },
-    'candidate' | 'voter',
-    'retry'
-  >();
-  const candidate = role({
-    initial: () => ({ term: Term.first, leads: false }),
-    initialTimers: { retry: 1 },
-    timers: {
-      retry: (me) =>
-        me.leads
-          ? step(me)
-          : step({ ...me, term: me.term.next }, send('voter', { kind: 'ask' }), start('retry', 1)),
-    },
-    on: { vote: (me) => step({ ...me, leads: true }) },
-  });
-  // A voter that cannot crash withholds its vote instead.
-  const voter = role({
-    initial: () => ({ term: Term.first }),
-    durable: ['term'],
-    on: { ask: (me) => step(me, crash > 0 && send('candidate', { kind: 'vote' })) },
-  });
-  const roles = () => ({
-    candidate: { count: 1, role: candidate },
-    voter: { count: 1, role: voter },
-  });
-  const election = spec(protocol({ name: 'election', roles }), {
-    about: 'a candidate retries in ever higher terms',
-    synchronous: true,
-    rising: { term: 2 },
-    faults: { crash },
-    // Wide gaps are not folded with connections, so the property stays undecided.
-    connections: ['ask'],
-    crashing: ['voter'],
-    properties: [
-      eventually('it leads', (state) => state.candidate.some(({ leads }) => leads), {
-        fairness: weak(anyStep),
-      }),
-    ],
-  });
-  const { code, text } = await checkCommand(election);
-  expect(text).toContain(reason);
-  expect(text).not.toContain('rising()');
-  expect(code).toBe(3);
+  ["'stand', is fair", leaderAfterCrash, []],
+  ["'anotherReader', is not fair", slowReader, ['--set=rising=false']],
+])(
+  'the report says that the pruned step, %s, and guesses no cause',
+  async (fact, draft, options) => {
+    const { code, text } = await checkCommand(draft, ...options);
+    expect(text).toContain(`The pruned step, ${fact}.`);
+    expect(text).toContain('state-space-explosion.md#undecided-liveness');
+    expect(text).not.toMatch(/livelock|raise/);
+    expect(code).toBe(3);
+  },
+);
+
+test('a guard on a fair step causes a false violation, as the manual says', async () => {
+  expect((await checkCommand(leaderAfterCrash, '--set=guard=true')).code).toBe(1);
 });

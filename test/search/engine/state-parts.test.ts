@@ -13,8 +13,8 @@ const stateWith = (round: number) => ({
 
 test('the parts of states: one for all processes of a role, and one for the members of a collection', () => {
   expect(statePartsOf([1, 1, 2, 5].map(stateWith), true)).toMatchObject([
-    { name: 'client.round', values: 4, most: [1, 5], rises: 2, accessor: '' },
-    { name: 'client.answers', values: 4, most: [1, 2], rises: 1, accessor: '.size' },
+    { name: 'client.round', values: 4, most: [1, 5], rises: 2 },
+    { name: 'client.answers', values: 4, most: [1, 2], rises: 1 },
     { name: 'client.answers[]', values: 3, most: [1, 5] },
     { name: 'log', values: 3, most: [1, 1] },
     { name: 'log[].term', values: 3, most: [1, 5] },

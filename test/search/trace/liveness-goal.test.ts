@@ -22,7 +22,7 @@ const counter = system({
 test('fairness is not advised if no step leads to the goal', async () => {
   const { text } = await checkCommand(stuck);
   expect(text).toContain('more fairness would not help');
-  expect(text).not.toContain('weak(anyStep)');
+  expect(text).not.toContain('#missing-fairness');
 });
 
 test.each([
@@ -33,7 +33,7 @@ test.each([
     about: 'counting',
     properties: [eventually('done', ({ count }) => count === goal)],
   });
-  expect((await checkCommand(counting)).text.includes('weak(anyStep)')).toBe(isAdvised);
+  expect((await checkCommand(counting)).text.includes('#missing-fairness')).toBe(isAdvised);
 });
 
 const options = { fairness: weak('up') };

@@ -16,8 +16,8 @@ export interface UnfinishedScope extends StateProfile {
   readonly isOnlySpec: boolean;
 }
 
-/** What to do and what that gives up, followed by the lines to paste. */
-export type SuggestedStep = readonly [advice: string, ...code: string[]];
+/** What to do and what that gives up, followed by any command. */
+export type SuggestedStep = readonly [advice: string, ...command: string[]];
 
 /** Returns undefined if the model or the spec's `assume` rejects the settings. */
 export const configureWith = (
@@ -33,17 +33,14 @@ export const configureWith = (
     },
   );
 
-/** The command that repeats a search with options that replace one setting. If no command selects just this spec, a scope with that setting. */
-export function lineToRepeat(
+/** The command that repeats a search with options that replace one setting; none if no command selects just this spec. */
+export function commandToRepeat(
   { spec, scope, usesSymmetry, isOnlySpec }: UnfinishedScope,
-  [name, value]: readonly [string, string | number],
+  setting: string,
   options: readonly string[],
-): string {
-  const { [name]: _, ...set } = scope.set ?? {};
+): readonly string[] {
+  if (!isOnlySpec && isNamedByFile(spec)) return [];
+  const { [setting]: _, ...set } = scope.set ?? {};
   const symmetry = usesSymmetry ? [] : ['--symmetry', 'off'];
-  if (isOnlySpec || !isNamedByFile(spec))
-    return checkCommand(spec, { ...scope, set }, [...options, ...symmetry]);
-  const title = scope.scope ?? `${name}=${value}`;
-  const settings = { ...spec.scopes[title], ...set, [name]: value };
-  return `scopes: ${JSON.stringify({ ...spec.scopes, [title]: settings })},`;
+  return [checkCommand(spec, { ...scope, set }, [...options, ...symmetry])];
 }

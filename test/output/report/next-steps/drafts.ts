@@ -1,4 +1,4 @@
-// First drafts whose searches do not finish, each for another reason. Each takes the fields that a next step adds.
+// First drafts whose searches do not finish, each for another reason. Each takes further fields of its spec.
 
 import { List, Map, Set } from 'immutable';
 import {
@@ -82,27 +82,6 @@ export function workers(fields: object, hasFavourite = false) {
         ({ node }, { inFlight }) => inFlight.isEmpty() && node.some((done) => done.length === 8),
       ),
     ],
-  });
-}
-
-export function journal(fields: object) {
-  const empty: readonly number[] = [];
-  const writer = role({
-    initial: () => ({ log: empty, statistics: { reads: 0 } }),
-    actions: {
-      write: (me) => step({ ...me, log: [...me.log, 1] }),
-      read: (me) => step({ ...me, statistics: { reads: me.statistics.reads + 1 } }),
-    },
-  });
-  return spec(protocol({ name: 'journal', roles: () => ({ node: { count: 1, role: writer } }) }), {
-    about,
-    properties: [
-      reachable(
-        'five entries',
-        some('node', ({ log }) => log.length === 5),
-      ),
-    ],
-    ...fields,
   });
 }
 

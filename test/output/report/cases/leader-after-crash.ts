@@ -26,7 +26,7 @@ const node = (guard: boolean) =>
     on: { claim: (me, { term }) => term > me.term && step({ term, leads: false }) },
   });
 const model = protocol({
-  name: 'guard-advice',
+  name: 'leader-after-crash',
   parameters: { guard: false },
   roles: ({ guard }) => ({ node: { count: 2, role: node(guard) } }),
 });
