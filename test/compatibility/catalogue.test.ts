@@ -12,6 +12,7 @@ import { catalogueOf, runScript } from './projects.ts';
 
 /** The newest comes first, with the number of its specs and variants. */
 const RELEASES = [
+  ['1.4', '4e405c93', 359],
   ['1.3', '935d9349', 357],
   ['1.2', '8340c747', 356],
   ['1.1', '76c66194', 332],
@@ -20,15 +21,15 @@ const RELEASES = [
 
 const checksOf = ({ results }: Entry) => 1 + results.variants.length;
 
-/** These releases shipped a scope in which a loyal commander never gives an order. Its warning rightly fails `--strict`. */
+/** Releases before 1.4 shipped a scope in which a loyal commander never gives an order. Its warning rightly fails `--strict`. */
 const WARNINGS: Readonly<Record<string, readonly string[]>> = {
   'byzantine-generals': ['blocked-scope: one traitor among five'],
 };
 
-async function expectPass(entry: Entry) {
+async function expectPass(entry: Entry, release: string) {
   const { project, spec } = entry;
   const { code, out, err } = await runScript(project, `check ${spec.name} --all --strict`);
-  const warnings = WARNINGS[spec.name] ?? [];
+  const warnings = release < '1.4' ? (WARNINGS[spec.name] ?? []) : [];
   const failures = Math.min(1, warnings.length);
   expect
     .soft(Array.from(out.matchAll(/Warning: \S+\s+\[(.+?)\]/gs), ([, key]) => key))
@@ -62,13 +63,13 @@ describe('with its own saved results', () => {
   test.each(RELEASES)(
     'the catalogue of %s passes',
     { timeout: 3_600_000 },
-    async (_, commit, checks) => {
+    async (release, commit, checks) => {
       if (later.length === 0) later.push(...(await entriesOf(process.cwd())));
       const entries = await entriesOf(catalogueOf(commit));
       expect(entries.reduce((sum, entry) => sum + checksOf(entry), 0)).toBe(checks);
       for (const entry of entries)
         if (later.some((copy) => isRepeatedBy(entry, copy))) await expectReplays(entry);
-        else await expectPass(entry);
+        else await expectPass(entry, release);
       later.push(...entries);
     },
   );

@@ -65,8 +65,8 @@ export const npmRun = (project: string, line: string): Promise<Ended> =>
 export const jsonIn = (project: string, file: string) =>
   JSON.parse(readFileSync(join(project, file), 'utf8'));
 
-/** Runs `check` on one file of specs/, and returns the exit code, the text report, and the fields of the JSON report. */
-export async function checkFile(project: string, line: string) {
-  const { code, out } = await runScript(project, `check specs/${line} --output json=report.json`);
+/** Runs `check`, and returns the exit code, the text report, and the fields of the JSON report. */
+export async function runCheck(project: string, line: string) {
+  const { code, out } = await runScript(project, `check ${line} --output json=report.json`);
   return { code, out, ...jsonIn(project, 'report.json') };
 }
