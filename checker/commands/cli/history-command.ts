@@ -1,5 +1,5 @@
 import { ModelError } from '../../language/errors.ts';
-import { createColours } from '../../output/report/colours.ts';
+import { coloursFor } from '../../output/report/colours.ts';
 import { fitTo } from '../../output/report/fit.ts';
 import { savedFileLines } from '../../output/report/terminal.ts';
 import { colourOf, VERDICT_LABELS } from '../../output/report/verdict.ts';
@@ -29,7 +29,7 @@ export async function runHistory(
 ): Promise<ExitCode> {
   if (errors[0] !== undefined) throw new ModelError(errors[0].message);
   const checkFile = createFileCheck(spec, isFile(spec) ? modules[0] : undefined, states);
-  const colours = createColours(io.out.isTerminal);
+  const colours = coloursFor(io.out);
   const codes: ExitCode[] = [];
   for (const file of files) {
     const { outcome, text, picture: diagram } = checkFile(file, [...io.files.lines(file)]);

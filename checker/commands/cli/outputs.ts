@@ -11,7 +11,7 @@ import { traceToShiViz } from '../../output/render/formats/shiviz.ts';
 import { mapPaths, type Suite } from '../../output/render/formats/suite.ts';
 import { dotToSvg } from '../../output/render/graphviz-svg.ts';
 import { stateGraphToDot } from '../../output/render/state-graph-dot.ts';
-import { createColours } from '../../output/report/colours.ts';
+import { coloursFor } from '../../output/report/colours.ts';
 import { savedFileLines } from '../../output/report/terminal.ts';
 import type { CheckResult } from '../../search/engine/result.ts';
 import { buildStateGraph } from '../../search/trace/state-graph.ts';
@@ -85,9 +85,8 @@ export async function writeOutputs(
       const text = await RENDERERS[format]({ ...results, suites }, maxBytes);
       const isDot = format === 'dot' || format === 'graph';
       const image = imageFormatOf(path);
-      if (image === undefined)
-        return isDot && /\.svg$/i.test(path) ? dotToSvg(text, graphviz) : text;
-      if (isDot) return renderImage(text, image);
+      if (image === undefined) return text;
+      if (isDot) return image === 'svg' ? dotToSvg(text, graphviz) : renderImage(text, image);
       throw new Error(`${format} is a text format; for an image, use --output dot=${path}`);
     },
   }));
@@ -105,5 +104,5 @@ export async function writeOutputs(
   const saved = await saveFiles(outputFiles, { ...files, write });
   const listed = saved.filter(({ path, failure }) => path !== STDOUT_PATH || failure !== undefined);
   const stream = format === 'json' ? err : out;
-  if (listed.length > 0) stream.write(savedFileLines(listed, createColours(stream.isTerminal)));
+  if (listed.length > 0) stream.write(savedFileLines(listed, coloursFor(stream)));
 }

@@ -15,11 +15,13 @@ import {
   suiteOfFiles,
   suiteOfRegression,
   suitesOfChanges,
+  suitesOfCounts,
   suitesOfDamage,
 } from '../../output/render/formats/suite.ts';
+import { changedCounts, countSection } from '../../output/report/changed-counts.ts';
 import { checkCommand } from '../../output/report/check-command.ts';
 import { isCheckError } from '../../output/report/check-error.ts';
-import { type Colours, createColours } from '../../output/report/colours.ts';
+import { type Colours, coloursFor, createColours } from '../../output/report/colours.ts';
 import { commandLine, shellQuote } from '../../output/report/command-line.ts';
 import { fitTo } from '../../output/report/fit.ts';
 import { changeSections, laterChanges } from '../../output/report/guarantees/changes.ts';
@@ -33,6 +35,7 @@ import {
 import {
   checkName,
   diagramOf,
+  isCurrent,
   isOnFile,
   jsonRegression,
   obsoleteText,
@@ -74,6 +77,7 @@ import type { RegressionRequest } from './request.ts';
 import { buildScopes, type CommandContext, interruptible, searchScopes } from './search-scopes.ts';
 import { searchWithControl } from './search-variant.ts';
 import { type SearchSpec, sharingCoverage } from './shared-coverage.ts';
+import { withUnexpectedViolation } from './unexpected-violation.ts';
 
 /** Checks every spec and variant with its declared settings, and compares or rewrites the result files. */
 export async function runRegression(
@@ -82,7 +86,7 @@ export async function runRegression(
   context: CommandContext,
 ): Promise<ExitCode> {
   const { io } = context;
-  const colours = createColours(io.out.isTerminal);
+  const colours = coloursFor(io.out);
   const { specs: selected, errors } = selectSpecs(loaded, ...subjectsOf(request));
   const specs = inShard(selected, request.shard);
   if (request.spec !== undefined && request.update) assertNoResultsLost(request.spec, io.files);
@@ -93,6 +97,7 @@ export async function runRegression(
   const declared = specs.flatMap(withGuarantees);
   const findChanges = createChangeFinder(declared, hasAllSpecs ? names : undefined, io.files);
   const found = findChanges([]);
+  const saved = readResults(io.files) ?? [];
   const update = updateAdvice(request, specs, io.files);
   if (request.format === 'text' && found.length > 0)
     io.out.write(fitTo(io.out, () => changeSections(found, colours)));
@@ -107,20 +112,19 @@ export async function runRegression(
   );
   const shared = [...summary.files, ...pages];
   const common = await compareFiles(shared, request.update, io.files, summary.isEquivalent);
-  const passing = results
-    .filter(({ report }) => report.violates === undefined && isAsDeclared(report))
-    .map(({ report }) => report.result.spec);
-  const known = { hasAllSpecs: hasAllSpecs && request.spec === undefined, passing };
-  const obsolete = findObsoleteFiles(selected, known, io.files);
+  const isWholeProject = hasAllSpecs && request.spec === undefined;
+  const obsolete = obsoleteFiles(selected, isWholeProject, results, io.files);
   const removes = request.update && !isInterrupted;
   if (removes) for (const path of obsolete) io.files.remove(path);
   const checks = results.map(({ report }) => report.result);
   const changes = withAcceptance(findChanges(checks), names, newResults, common);
-  const run = { rows, planned, sharedFiles: common, obsolete, changes, damage, ...update };
+  const counts = countChanges(results, saved, newResults, common);
+  const run = { rows, planned, sharedFiles: common, obsolete, changes, counts, damage, ...update };
   const report = (format: Format, palette: Colours) =>
     format === 'json'
       ? formatJsonOutput(jsonRegression(run))
       : laterChanges(changes, found, palette) +
+        countSection(counts, palette) +
         regressionSummary(run, palette) +
         obsoleteText(run, removes);
   const text = () => report(request.format, colours);
@@ -143,6 +147,36 @@ export async function runRegression(
   return exitCodeWithErrors(rows.filter(isCheckError), exitCode(results, run));
 }
 
+/** The files that no check writes any more. The violations that this run has saved are not among them. */
+function obsoleteFiles(
+  specs: readonly Spec[],
+  hasAllSpecs: boolean,
+  rows: readonly Regression[],
+  files: Files,
+): readonly string[] {
+  const passing = rows
+    .filter(({ report }) => report.violates === undefined && isAsDeclared(report))
+    .map(({ report }) => report.result.spec);
+  const saved = rows.flatMap(({ violation }) => violation?.files ?? []).map(({ path }) => path);
+  return findObsoleteFiles(specs, { hasAllSpecs, passing }, files).filter(
+    (path) => !saved.includes(path),
+  );
+}
+
+/** The counts that differ from the saved ones. Those of a spec are accepted if `results.json` is valid for its new results. */
+function countChanges(
+  rows: readonly Regression[],
+  saved: readonly SpecResults[],
+  newResults: readonly SpecResults[],
+  files: RegressionRun['sharedFiles'],
+): RegressionRun['counts'] {
+  const isValid = files.some((file) => file.path === RESULTS && isCurrent(file));
+  const accepted = isValid ? newResults.map(({ spec }) => spec) : [];
+  return rows
+    .flatMap(({ report }) => changedCounts(report, saved))
+    .map((change) => ({ ...change, isAccepted: accepted.includes(change.spec) }));
+}
+
 /** The specs without saved results, and the command that updates those of this run. */
 function updateAdvice(request: RegressionRequest, specs: readonly Spec[], files: Files) {
   const saved = readResults(files);
@@ -161,12 +195,13 @@ function updateAdvice(request: RegressionRequest, specs: readonly Spec[], files:
 }
 
 const suitesOfRun = (
-  { changes, damage, rows, sharedFiles }: RegressionRun,
+  { changes, counts, damage, rows, sharedFiles }: RegressionRun,
   specs: readonly Spec[],
 ) => [
   ...suitesOfChanges(changes),
   ...suitesOfDamage(damage, RESULTS),
   ...rows.map((row) => suiteOfRow(row, specs)),
+  ...suitesOfCounts(counts, RESULTS),
   suiteOfFiles(sharedFiles),
 ];
 
@@ -197,9 +232,7 @@ async function runChecks(
   const finish = (row: RegressionRow) => {
     rows.push(row);
     if (request.format === 'text')
-      io.out.write(
-        fitTo(io.out, () => regressionLines(row, width, createColours(io.out.isTerminal))),
-      );
+      io.out.write(fitTo(io.out, () => regressionLines(row, width, coloursFor(io.out))));
   };
   const isInterrupted = await interruptible(io, async (signal) => {
     for (const loadError of loadErrors) finish(loadError);
@@ -220,7 +253,13 @@ async function runChecks(
         (error: unknown) => toCheckError(error, spec, selection.variant),
       );
     };
-    for await (const row of runBatch(plan, start, signal)) finish(compareWithSpec(row, rows));
+    for await (const row of runBatch(plan, start, signal)) {
+      if (isCheckError(row)) finish(row);
+      else {
+        const spec = specNamed(specs, row.report.result.spec);
+        finish(await withUnexpectedViolation(compareWithSpec(row, rows), spec, rows, io.files));
+      }
+    }
     return signal.aborted;
   });
   return { rows, planned: loadErrors.length + plan.length, width, isInterrupted };
@@ -241,8 +280,8 @@ const suiteOfRow = (row: RegressionRow, specs: readonly Spec[]) =>
       );
 
 /** The result of a variant proves nothing if the spec itself, which was checked before, fails the same property. */
-function compareWithSpec(row: RegressionRow, rows: readonly RegressionRow[]): RegressionRow {
-  if (isCheckError(row) || row.report.violates === undefined) return row;
+function compareWithSpec(row: Regression, rows: readonly RegressionRow[]): Regression {
+  if (row.report.violates === undefined) return row;
   const { result, violates } = row.report;
   const originalFails = rows.some(
     (earlier) =>

@@ -2,9 +2,13 @@
 
 import { spawnSync } from 'node:child_process';
 
-/** The binary image format that a file name asks for, if any. */
+/** It includes formats that `dot` may lack, so that such a file is rejected rather than filled with text. */
+const IMAGE =
+  /\.(svgz?|a?png|pdf|jpe?g|jpe|jfif|jp2|jxl|gif|webp|avif|hei[cf]|w?bmp|tiff?|ico|e?ps|[ew]mf|psd|tga|exr|p[bgnp]m|x[bp]m)$/i;
+
+/** The image format that a file name asks for, if any. */
 export const imageFormatOf = (path: string): string | undefined =>
-  /\.(png|pdf|jpe?g|gif)$/i.exec(path)?.[1]?.toLowerCase();
+  IMAGE.exec(path)?.[1]?.toLowerCase();
 
 /** @throws Error with the alternatives, if `dot` is missing or fails */
 export function renderImage(dot: string, format: string): Uint8Array {

@@ -62,6 +62,18 @@ export function primaryPath(trace: Trace, files: Files): string {
     : inFolderOfModule(path, trace.module ?? '');
 }
 
+/** The path for a violation that `--all` did not expect: that of a plain check, unless a recorded trace belongs there. */
+export function unexpectedPath(trace: Trace, spec: Spec, files: Files): string {
+  const path = primaryPath(trace, files);
+  return recordedPaths(spec).includes(path) ? inSubfolder(UNEXPECTED, path) : path;
+}
+
+const UNEXPECTED = 'unexpected';
+
+/** The paths of the traces that `--all --update` records for a spec. */
+const recordedPaths = ({ name, normalRun, variants }: Spec): readonly string[] =>
+  [normalRun ?? [], Object.keys(variants)].flat().map((traceName) => pathOf(name, traceName));
+
 const inFolderOfModule = (path: string, module: string): string =>
   path.replace(COUNTEREXAMPLES, `${COUNTEREXAMPLES}/${fileNameOf(module)}`);
 
@@ -122,7 +134,7 @@ export const isOwnPage = (path: string, files: Files): boolean =>
   ignoringErrors(() => files.read(path)?.startsWith(PAGE_MARK)) === true;
 
 /**
- * The counterexample files that no check writes any more: of removed or renamed variants, and of `--show`. Only files that Holds has
+ * The counterexample files that no check writes any more: of removed or renamed variants, of fixed violations, and of `--show`. Only files that Holds has
  * written are returned: traces whose content matches their path, their diagrams, and the pages of removed specs.
  * @param known `hasAllSpecs`: whether there are no other specs, so that the files of unknown specs are returned, too; `passing`: the names of the
  * specs that hold. The others need the diagrams of their violated properties
@@ -133,13 +145,9 @@ export function findObsoleteFiles(
   files: Files,
 ): readonly string[] {
   const expected = new Set(
-    specs.flatMap(({ name, normalRun = [], variants, properties }) => {
-      const violated = known.passing.includes(name)
-        ? []
-        : properties.map((property) => property.name);
-      return [normalRun, Object.keys(variants), violated]
-        .flat()
-        .map((traceName) => pathOf(name, traceName));
+    specs.flatMap((spec) => {
+      const violated = known.passing.includes(spec.name) ? [] : spec.properties;
+      return [...recordedPaths(spec), ...violated.map(({ name }) => pathOf(spec.name, name))];
     }),
   );
   const all = listSavedFiles(files);
@@ -150,8 +158,10 @@ export function findObsoleteFiles(
     if (trace === undefined) return [];
 
     const isSelected = known.hasAllSpecs || specs.some(({ name }) => name === trace.spec);
-    const own = EXTENSIONS.map((extension) => `${defaultPath(trace)}.${extension}`);
-    return isSelected && own.includes(path) ? own.filter((file) => all.includes(file)) : [];
+    const stem = path.slice(0, -5);
+    const isOwn = [defaultPath(trace), inSubfolder(UNEXPECTED, defaultPath(trace))].includes(stem);
+    const own = EXTENSIONS.map((extension) => `${stem}.${extension}`);
+    return isSelected && isOwn ? own.filter((file) => all.includes(file)) : [];
   });
   const pages = specs.map(({ name }) => `${folderOf(name)}/${PAGE}`);
   const isStrayPage = (path: string) => !pages.includes(path) && isOwnPage(path, files);

@@ -5,12 +5,16 @@
 import type { Selection } from '../../language/spec/selection.ts';
 import { escapeInvisible } from '../../language/values/escape.ts';
 import { warningsOf } from '../../search/engine/diagnostic.ts';
+import type { Trace } from '../../search/trace/trace.ts';
+import { blockedToText } from '../render/blocked-text.ts';
+import { traceToText } from '../render/trace-text.ts';
+import type { CountChange } from './changed-counts.ts';
 import { type CheckError, errorLines, isCheckError, jsonError } from './check-error.ts';
 import type { Colours } from './colours.ts';
 import { diagnosticText } from './diagnostics.ts';
 import { explainVerdict, ORIGINAL_UNVERIFIED } from './explanation/explain-verdict.ts';
 import { changeCounts, type GuaranteeChange } from './guarantees/changes.ts';
-import { wrapAfter } from './layout.ts';
+import { lineWidth, withLineWidth, wrapAfter, wrapLines } from './layout.ts';
 import { duration, pluralise, rounded } from './numbers.ts';
 import {
   type CheckReport,
@@ -22,6 +26,7 @@ import {
   sizeText,
   stepsText,
 } from './outcome.ts';
+import { type SavedFile, savedTraceLines } from './terminal.ts';
 import { VERDICT_LABELS, verdictOf } from './verdict.ts';
 
 /** A generated file, compared with the new result. */
@@ -41,6 +46,15 @@ export interface Regression {
   /** The command that runs this check alone. */
   readonly command: string;
   readonly files: readonly ComparedFile[];
+  readonly violation?: UnexpectedViolation;
+}
+
+/** A counterexample that the spec does not declare. Its files are saved, but never compared. */
+interface UnexpectedViolation {
+  readonly trace: Trace;
+  /** The path of its files, without an extension. */
+  readonly path: string;
+  readonly files: readonly SavedFile[];
 }
 
 /** The path of the diagram that a check has drawn, if there is one. */
@@ -63,6 +77,7 @@ export interface RegressionRun {
   /** The command that records the results of this run. */
   readonly updateCommand: string;
   readonly changes: readonly GuaranteeChange[];
+  readonly counts: readonly CountChange[];
   /** The message that no guarantees were compared, because their file was damaged. */
   readonly damage?: string | undefined;
 }
@@ -123,7 +138,17 @@ export function regressionLines(row: RegressionRow, width: number, ansi: Colours
   ].flatMap((problem) => wrapAfter('    ', problem.replaceAll('\n', ' ')));
   // Not wrapped, so that it can be copied.
   const command = isAsDeclared(row.report) ? [] : [`    To reproduce: ${row.command}`];
-  return [cells.join('  '), ...problems, ...command, ''].join('\n');
+  const violation = row.violation ? violationText(row.violation, ansi) : '';
+  return [cells.join('  '), ...problems, ...command, violation].join('\n');
+}
+
+/** The steps and the files of a violation, indented below its check. */
+function violationText({ trace, path, files }: UnexpectedViolation, ansi: Colours): string {
+  const steps = withLineWidth(lineWidth() - 4, () =>
+    wrapLines(traceToText(trace) + blockedToText(trace)).join('\n'),
+  );
+  const saved = savedTraceLines(path, files, ansi, trace.schedule === undefined);
+  return `\n${steps}\n\n${saved}`.replaceAll(/^(?=.)/gm, '    ');
 }
 
 /** The length of the counterexample, and whether its files were written. */
@@ -217,10 +242,19 @@ export const obsoleteText = (
 
 /** The regression run for `--format json`. */
 export function jsonRegression(run: RegressionRun): object {
-  const { rows, planned, sharedFiles: files, obsolete, changes: guarantees, damage } = run;
+  const { rows, planned, sharedFiles: files, obsolete, changes: guarantees, counts, damage } = run;
   const isEachPassed = rows.length === planned && rows.every((row) => rowStatus(row) === 'passed');
   const passed = isEachPassed && isOnFile(run);
-  return { passed, planned, guarantees, damage, files, obsolete, checks: rows.map(jsonRow) };
+  return {
+    passed,
+    planned,
+    guarantees,
+    counts,
+    damage,
+    files,
+    obsolete,
+    checks: rows.map(jsonRow),
+  };
 }
 
 function jsonRow(row: RegressionRow): object {
@@ -240,6 +274,7 @@ function jsonRow(row: RegressionRow): object {
     transitions: result.transitions,
     seconds: rounded(result.seconds, 1000),
     files: row.files,
+    saved: row.violation?.files,
     problems: problemsOf(row),
     diagnostics: result.diagnostics ?? [],
   };

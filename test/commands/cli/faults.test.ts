@@ -57,6 +57,23 @@ describe('--all reports what cannot be checked, and continues: 2', () => {
           with inside 0, waiting 0.
           The search stopped at this violation. To check the other properties too, add --keep-going.
           To reproduce: npm run check mild
+
+          mild: 4 steps
+
+             1  enter: inside 0 → 1, waiting 2 → 1
+             2  leave: inside 1 → 0
+             3  enter: inside 0 → 1, waiting 1 → 0
+             4  leave: inside 1 → 0
+
+          Violated: nobody has left
+            the condition is false with inside 0, waiting 0
+            See the property in test/commands/cli/small-specs.ts:49
+
+            diagram  counterexamples/mild/nobody-has-left.svg
+            explore  npm run explore counterexamples/mild/nobody-has-left.json
+            replay   npm run replay counterexamples/mild/nobody-has-left.json
+            dot      counterexamples/mild/nobody-has-left.dot
+
       ✓ room             holds                   5 states    0.00 s
 
       1 of 5 checks as expected

@@ -234,9 +234,12 @@ test('a file that cannot be written: 1, and every check is reported', async () =
   );
 });
 
-test('a variant that breaks something else, a spec that is violated: 1, and no file is written', async () => {
+test('a variant that breaks something else, a spec that is violated: 1, and nothing is recorded', async () => {
   const { code, out, files } = await all('--all --update', [mildSpec]);
-  expect({ code, files: files.size }).toEqual({ code: 1, files: 0 });
+  expect(code).toBe(1);
+  expect([...files.keys()]).toEqual(
+    ['json', 'dot', 'svg'].map((extension) => `counterexamples/mild/nobody-has-left.${extension}`),
+  );
   expect(out).toContain('✗ mild ');
   expect(out).toContain('✗ mild mild');
   expect(out).toContain('0 of 2 checks as expected');

@@ -99,12 +99,15 @@ test.skipIf(spawnSync('dot', ['-V']).status !== 0)('Graphviz draws a PNG and a P
 });
 
 test.each([
-  ['dot', 'Install Graphviz, or end the name in .svg'],
-  ['mermaid', 'for an image, use --output dot=a.png'],
-])('without Graphviz, no %s text is written under the name of an image', async (format, advice) => {
+  ['dot', 'a.png', 'Install Graphviz, or end the name in .svg'],
+  ['dot', 'a.webp', 'a .webp file needs'],
+  ['dot', 'a.EPS', 'a .eps file needs'],
+  ['mermaid', 'a.png', 'for an image, use --output dot=a.png'],
+  ['mermaid', 'a.svg', 'for an image, use --output dot=a.svg'],
+])('without Graphviz, no %s text is written to %s', async (format, file, advice) => {
   vi.stubEnv('PATH', 'no-such-folder');
   onTestFinished(() => void vi.unstubAllEnvs());
-  const { out, files } = await replayedWith(PATH, '--output', `${format}=a.png`);
-  expect(files.has('a.png')).toBe(false);
+  const { out, files } = await replayedWith(PATH, '--output', `${format}=${file}`);
+  expect(files.has(file)).toBe(false);
   expect(out.replaceAll(/\s+/g, ' ')).toContain(advice);
 });

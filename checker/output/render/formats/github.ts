@@ -6,11 +6,17 @@ import { codeBlock, literalLines } from '../../report/markdown.ts';
 import { duration, pluralise } from '../../report/numbers.ts';
 import { traceToText } from '../trace-text.ts';
 import { traceToMermaid } from './mermaid.ts';
-import { hasFailed, type Suite, type SuiteCase, warningLocation } from './suite.ts';
+import {
+  acceptedChanges,
+  hasFailed,
+  type Suite,
+  type SuiteCase,
+  warningLocation,
+} from './suite.ts';
 
 /**
  * Formats failures as workflow commands, which GitHub shows as annotations on the lines of the properties. A check without failures reports
- * its undecided properties instead. Warnings follow, as errors if the check is strict.
+ * its undecided properties instead. Warnings follow, as errors if the check is strict, and accepted changes as notices.
  */
 export const toAnnotations = (suites: readonly Suite[]): string => {
   const errors = suites.flatMap(({ name, cases }) =>
@@ -35,17 +41,23 @@ export const toAnnotations = (suites: readonly Suite[]): string => {
           }),
         ),
       );
+  const notices = suites.flatMap((suite) =>
+    acceptedChanges(suite).map((testCase) => annotation('notice', suite.name, testCase)),
+  );
   return [
     ...noteOverflow('error', [...errors, ...diagnostics('error')]),
     ...noteOverflow('warning', [...warnings, ...diagnostics('warning')]),
+    ...noteOverflow('notice', notices),
   ].join('');
 };
+
+type Level = 'error' | 'warning' | 'notice';
 
 /** GitHub shows no more annotations of a level than this for one step. */
 const MAX_ANNOTATIONS = 10;
 
 /** If there are too many annotations, makes the last visible one say how many more there are. */
-const noteOverflow = (level: 'error' | 'warning', all: readonly string[]): readonly string[] =>
+const noteOverflow = (level: Level, all: readonly string[]): readonly string[] =>
   all.length <= MAX_ANNOTATIONS
     ? all
     : all.toSpliced(
@@ -55,7 +67,7 @@ const noteOverflow = (level: 'error' | 'warning', all: readonly string[]): reado
       );
 
 function annotation(
-  level: 'error' | 'warning',
+  level: Level,
   check: string,
   testCase: Pick<SuiteCase, 'name' | 'message' | 'location'>,
 ): string {

@@ -5,6 +5,7 @@ import { escapeInvisible, escapeInvisibleInLines } from '../../../language/value
 import { type Diagnostic, warningsOf } from '../../../search/engine/diagnostic.ts';
 import type { PropertyResult } from '../../../search/engine/result.ts';
 import type { Trace } from '../../../search/trace/trace.ts';
+import { type CountChange, describeCountChange } from '../../report/changed-counts.ts';
 import type { CheckError } from '../../report/check-error.ts';
 import { commandLine } from '../../report/command-line.ts';
 import { explainVerdict } from '../../report/explanation/explain-verdict.ts';
@@ -94,6 +95,10 @@ export interface SuiteCase {
 
 export const hasFailed = ({ state }: SuiteCase): boolean => state === 'failed' || state === 'error';
 
+/** The changes that do not fail a run, but that every format names. */
+export const acceptedChanges = ({ isListed, cases }: Suite): readonly SuiteCase[] =>
+  isListed ? cases.filter(({ state }) => state === 'passed') : [];
+
 /** The line that a warning points to. */
 export const warningLocation = ({ file, line }: Diagnostic): FileLocation | undefined =>
   file === undefined ? undefined : { file, ...(line !== undefined && { line }) };
@@ -137,6 +142,7 @@ export function suiteOfRegression(regression: Regression, locator: Suite['locato
         name: 'is as declared',
         state: rowStatus(regression),
         message: escapeInvisibleInLines(problemsOf(regression).join('\n')),
+        trace: regression.violation?.trace,
         location: locator?.ofProperty(property),
       },
     ],
@@ -169,7 +175,23 @@ export function suitesOfChanges(changes: readonly GuaranteeChange[]): readonly S
     message: `${CHANGE_HEADINGS[kind]}. ${isAccepted ? 'Accepted by' : 'To accept:'} ${command} --update`,
     location,
   }));
-  const header = { name: 'guarantees', verdict: 'CHANGED', seconds: 0, states: 0, isListed: true };
+  return changeSuites('guarantees', cases);
+}
+
+/** The suite of the counts that differ from those in a file, with a case for each scope or variant; none if no count differs. */
+export function suitesOfCounts(changes: readonly CountChange[], file: string): readonly Suite[] {
+  const cases = changes.map((change) => ({
+    name: escapeInvisible(describeCountChange(change)),
+    state: change.isAccepted ? ('passed' as const) : ('failed' as const),
+    message: `Changed counts. ${change.isAccepted ? 'Accepted.' : `To accept: ${commandLine('check', '', '--all --update')}`}`,
+    location: { file },
+  }));
+  return changeSuites('counts', cases);
+}
+
+function changeSuites(name: string, cases: readonly SuiteCase[]): readonly Suite[] {
+  const command = commandLine('check', '', '--all');
+  const header = { name, verdict: 'CHANGED', seconds: 0, states: 0, isListed: true };
   return cases.length === 0 ? [] : [{ ...header, command, locator: undefined, cases }];
 }
 
