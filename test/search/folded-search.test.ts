@@ -182,6 +182,15 @@ describe('an election in which one term stays behind', () => {
     },
   );
 
+  test('has a report that states the limits of a pass, or why folding has failed', async () => {
+    expect((await checkCommand(election, '--strategy', 'dfs')).text).toContain(
+      'Liveness was decided beyond the spread of term, by folding wide gaps (their widths tested by samples, not proven). Invariants hold only within the spread.',
+    );
+    expect((await checkCommand(election, '--set', 'jump=1')).text).toContain(
+      'did not help: it does not support the fault jump.',
+    );
+  });
+
   test('has a trace that replays, and opens in the explorer', async () => {
     const { files, text, trace } = await savedTrace(election, 'refuses');
     expect(text).toContain('with the latest term 1 higher, forever');

@@ -13,10 +13,17 @@ export function explainUndecided({ result }: CheckReport): readonly string[] {
     const reasonPhrase = `undecided within the bounds${scope === undefined ? '' : ` of scope '${scope}'`}: ${reason}.`;
     addTo(names, reasonPhrase, `"${name}"`);
   }
-  return Array.from(
+  const sentences = Array.from(
     names,
     ([reasonPhrase, all]) => `${joinNames(all)} ${all.length === 1 ? 'is' : 'are'} ${reasonPhrase}`,
   );
+  const { foldingFailure } = result;
+  return foldingFailure === undefined
+    ? sentences
+    : [
+        ...sentences,
+        `Folding the wide gaps between rising numbers did not help: ${foldingFailure}.`,
+      ];
 }
 
 /** Names the step whose pruning leaves a liveness property undecided. Whether a guard may limit that step depends on its fairness. */
