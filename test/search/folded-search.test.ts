@@ -3,6 +3,7 @@ import { describe, expect, test } from 'vitest';
 import {
   alwaysEventually,
   behaviour,
+  eachChoice,
   eventually,
   formula,
   invariant,
@@ -181,7 +182,9 @@ describe('an election in which one term stays behind', () => {
       });
     },
   );
+});
 
+describe('the check of that election', () => {
   test('has a report that states the limits of a pass, or why folding has failed', async () => {
     expect((await checkCommand(election, '--strategy', 'dfs')).text).toContain(
       'Liveness was decided beyond the spread of term, by folding wide gaps (their widths tested by samples, not proven). Invariants hold only within the spread.',
@@ -367,4 +370,49 @@ test('a clock and a term are folded together, in a mutable role with a history a
     { status: 'holds' },
     { status: 'violated', rises: { time: 1, term: 1 }, widens: ['time', 'term'] },
   ]);
+});
+
+describe('an old message that is in flight while terms rise', () => {
+  /** The message has the highest of four old terms. Its receiver needs one particular choice of the sender too. */
+  function waiting(gap: number, isFifo = false) {
+    const past = [0, 1, 2, 3].map((index) => Term.first.plus(gap * index));
+    const ask = (terms: readonly Term[]) => send('voter', { kind: 'ask', term: terms[3]! });
+    const sender = role({
+      initial: () => ({ past, term: past[3]! }),
+      actions: {
+        stand: (me) =>
+          [true, false].map((asks) =>
+            step({ ...me, term: me.term.next }, asks && ask(me.past)).withChoice(asks),
+          ),
+      },
+    });
+    const receiver = role<boolean>({ initial: () => false, on: { ask: () => step(true) } });
+    const pair = () => ({
+      candidate: { count: 1, role: sender },
+      voter: { count: 1, role: receiver },
+    });
+    return spec(protocol({ name: 'waiting', roles: pair }), {
+      about: 'an old message arrives',
+      rising: { term: 4 * gap + 1 },
+      ...(isFifo ? { network: 'fifo', capacity: 1 } : { equalMessages: 'merged', ignored: 'kept' }),
+      properties: [
+        eventually(
+          'it arrives',
+          some('voter', (hasHeard) => hasHeard),
+          { fairness: weak(eachChoice('stand'), 'deliver') },
+        ),
+      ],
+    });
+  }
+
+  test.each([false, true])('must arrive (FIFO: %s)', async (isFifo) => {
+    expect(await search(waiting(1, isFifo))).toMatchObject({ outcome: 'holds', folded: ['term'] });
+  });
+
+  test('leaves the property undecided if the search takes it for a new one, beyond position 29', async () => {
+    expect(await search(waiting(10))).toMatchObject({
+      outcome: 'inconclusive',
+      foldingFailure: 'a replay with real numbers rejects the trace that it found',
+    });
+  });
 });
