@@ -10,7 +10,7 @@ import {
   type ModelExecution,
   statesOf,
 } from '../../search/trace/execution.ts';
-import type { Trace, TraceStep } from '../../search/trace/trace.ts';
+import { allStepsOf, type Trace, type TraceStep } from '../../search/trace/trace.ts';
 import type { ExplorerPath } from './path.ts';
 
 /** Converts a saved trace to the transition indices by which the explorer opens it; undefined if the model cannot take its steps. */
@@ -20,11 +20,12 @@ export function pathOfTrace(configuration: Configuration, trace: Trace): Explore
     isSame(system.jsonOf(start), trace.initial),
   );
   if (initials[start] === undefined) return undefined;
-  const effects = trace.steps.map(effectOf);
+  const steps = allStepsOf(trace);
+  const effects = steps.map(effectOf);
   const executions = followTransitions(
     allowingFolds(configuration),
     [initials[start]],
-    trace.steps.map(({ transition }) => transition),
+    steps.map(({ transition }) => transition),
     (execution, index) => isSame(effectOf(traceStep(execution, index, undefined)), effects[index]),
   );
   if ('obstacle' in executions || executions[0] === undefined) return undefined;
@@ -32,7 +33,7 @@ export function pathOfTrace(configuration: Configuration, trace: Trace): Explore
     ...selectionOf(configuration),
     start,
     choices: choicesOf(executions[0]),
-    taken: trace.steps.length,
+    taken: steps.length,
     shows: trace.property.name,
     loop: trace.loop,
   };

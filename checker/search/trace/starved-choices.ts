@@ -22,7 +22,10 @@ export function explainStarvedChoices(
     if (!transition || !['act', 'timer', 'deliver'].includes(transition.kind)) return [];
     if (!terms.some((term) => fairTerms.classOf(term, transition))) return [];
     const key = transitionKey(transition);
-    const offered = enabled.filter((step) => transitionKey(step.transition) === key);
+    // The other outcomes of a draw are left to chance, not starved by the scheduler.
+    const offered = enabled
+      .filter((step) => transitionKey(step.transition) === key)
+      .filter(({ draw }) => !draw || draw !== taken[0]?.draw);
     const name = transition.kind === 'act' ? transition.action : actionOf(transition);
     const isLabelled = offered.some(({ choice }) => choice !== undefined);
     const process = laneOf(transition);

@@ -86,7 +86,7 @@ export interface SuiteCase {
   readonly name: string;
   /** `error`: it could not be checked. */
   readonly state: 'passed' | 'failed' | 'undecided' | 'error';
-  /** Why it has not passed. */
+  /** Why it has not passed, or what qualifies its pass. */
   readonly message: string;
   readonly trace?: Trace | undefined;
   /** The line of the property. */
@@ -256,7 +256,7 @@ function caseStatus(
         'failed',
         `The variant ${result.variant} must violate this property, but within these bounds it does not.`,
       ]
-    : ['passed'];
+    : ['passed', property.probability && 'It holds with probability 1.'];
 }
 
 const OTHER_VIOLATION = 'The search stopped at a violation of another property.';

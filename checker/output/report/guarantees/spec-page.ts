@@ -86,13 +86,16 @@ function guaranteeRow(
   const assumed = fairness.map(
     ({ strength, terms }) => `given ${strength} fairness of ${terms.map(termName).join(', ')}`,
   );
+  const chance = scopes.some(({ almostSure }) => almostSure?.includes(name))
+    ? ['with probability 1']
+    : [];
   const skipping = scopes.filter(({ skipped }) => skipped?.includes(name));
   const exceptions = skipping.map((scope) => `; not decided in the scope "${scope.name}"`);
   const label = ownValue(labels, name)?.trim();
   const guards = Object.keys(variants).filter((variant) => variants[variant]?.violates === name);
   return [
     (label ? `**${text(label)}:** ` : '') + text(name),
-    text([meaning, ...assumed].join(', ') + exceptions.join('')),
+    text([meaning, ...chance, ...assumed].join(', ') + exceptions.join('')),
     text(guards.join(', ')) || NO_VARIANT,
   ];
 }
