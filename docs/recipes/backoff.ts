@@ -1,4 +1,4 @@
-import { anyStep, choice, eventually, some, spec, vocabulary, weak } from 'holds';
+import { anyStep, eventually, integer, randomTicks, some, spec, vocabulary, weak } from 'holds';
 
 const { role, protocol, step, sendAll, start } = vocabulary<
   { kind: 'claim' },
@@ -6,25 +6,24 @@ const { role, protocol, step, sendAll, start } = vocabulary<
   'backoff' | 'listen'
 >();
 
-const node = (timeouts: 'different' | 'equal' | 'any') =>
+const node = (longest: number) =>
   role<'waiting' | 'claiming' | 'collided' | 'leader'>({
     initial: () => step('waiting', start('backoff', 1)),
     on: { claim: (at) => at === 'claiming' && step('collided') },
     timers: {
       backoff: (_, { peers }) =>
         step('claiming', sendAll(peers, { kind: 'claim' }), start('listen', 1)),
-      listen: (at, { self, all }) => {
-        if (at === 'claiming') return step('leader');
-        const draws = { different: [self === all('node')[0] ? 1 : 3], equal: [1], any: [1, 3] };
-        return draws[timeouts].map((ticks) => step('waiting', start('backoff', ticks)));
-      },
+      listen: (at) =>
+        at === 'claiming'
+          ? step('leader')
+          : step('waiting', start('backoff', randomTicks(1, longest))),
     },
   });
 
 const model = protocol({
   name: 'backoff',
-  parameters: { timeouts: choice('different', 'equal', 'any') },
-  roles: ({ timeouts }) => ({ node: { count: 2, role: node(timeouts) } }),
+  parameters: { longest: integer(3, { from: 1, to: 9 }) },
+  roles: ({ longest }) => ({ node: { count: 2, role: node(longest) } }),
 });
 
 export const backoff = spec(model, {
@@ -34,7 +33,7 @@ export const backoff = spec(model, {
     eventually(
       'one wins',
       some('node', (at) => at === 'leader'),
-      { fairness: weak(anyStep) },
+      { fairness: weak(anyStep), probability: 1 },
     ),
   ],
 });
