@@ -121,8 +121,6 @@ const RESTRICTED_APIS: readonly {
       'checker/commands/queue/submit.ts',
       'checker/commands/queue/probe-server.ts',
       'checker/commands/io/version.ts',
-      // It limits the time of replays, on which no result depends.
-      'checker/commands/cli/saved-violations.ts',
       // The names of lists in a database differ between runs.
       'checker/systems/transactions/transactions.ts',
       // It parses the dates in a history.

@@ -15,3 +15,11 @@ test('specs are found in both .holds/specs/ and specs/, and a named one is loade
   expect(out).toContain('HOLDS  door');
   expect(err).not.toContain('loading the gate');
 });
+
+test('the replay of a graph loads the module that its trace names', async () => {
+  const project = projectWith({});
+  writeFileSync(join(project, 'door.ts'), door);
+  await started(['door.ts', '--variant=unlocked'], 'check', {}, project);
+  const graph = 'counterexamples/door/unlocked.dot';
+  expect(await started([graph], 'replay', {}, project)).toMatchObject({ code: 0 });
+});

@@ -2,7 +2,6 @@
 
 import { createHash } from 'node:crypto';
 import { ignoringErrors, thrownMessage } from '../../language/errors.ts';
-import { NO_EXCEPTION, NO_TASK_FAILURE } from '../../language/model/built-in-properties.ts';
 import type { Spec } from '../../language/spec/spec.ts';
 import { traceFromJson, traceToJson } from '../../output/render/trace-json.ts';
 import { PAGE_MARK } from '../../output/report/guarantees/spec-page.ts';
@@ -80,14 +79,6 @@ const inFolderOfModule = (path: string, module: string): string =>
 /** The `module` of a spec's traces. */
 export const moduleOf = ({ file }: Spec): string | undefined =>
   file?.startsWith('specs/') ? undefined : file;
-
-/** The JSON files in which a check of the original model may have saved a violation of these properties, or of a built-in one. */
-export function violationPaths(spec: Spec, properties: readonly string[]): readonly string[] {
-  const module = moduleOf(spec);
-  return [...new Set([...properties, NO_EXCEPTION, NO_TASK_FAILURE])]
-    .map((name) => `${pathOf(spec.name, name)}.json`)
-    .flatMap((path) => (module === undefined ? path : [path, inFolderOfModule(path, module)]));
-}
 
 /** The path for the files of a second counterexample of a check: that of a variant is named after its property, too. */
 export const secondaryPath = ({ spec, variant, property }: Trace): string =>
