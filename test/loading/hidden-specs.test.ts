@@ -23,3 +23,12 @@ test('the replay of a graph loads the module that its trace names', async () => 
   const graph = 'counterexamples/door/unlocked.dot';
   expect(await started([graph], 'replay', {}, project)).toMatchObject({ code: 0 });
 });
+
+test('the time beside a verdict counts from the start of the process, or from the previous verdict', async () => {
+  const project = projectWith({
+    'door.ts': `${door}const times = [42, 45]; process.uptime = () => times.shift();`,
+    'gate.ts': door.replaceAll('door', 'gate'),
+  });
+  const { out } = await started(['door', 'gate', '--workers=1'], 'check', {}, project);
+  expect(out.match(/(?<=HOLDS .*\()[\d.]+ s/g)).toEqual(['42.0 s', '3.00 s']);
+});
