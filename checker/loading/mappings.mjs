@@ -7,8 +7,8 @@ for (const [value, digit] of [...BASE64].entries()) DIGITS[digit.charCodeAt(0)] 
 const COMMA = 44;
 
 /**
- * Reads the `mappings` of a source map row by row. Most rows of a bundle belong to Holds, and a library would allocate their segments too,
- * which takes a fifth of the time of a small check.
+ * Reads the `mappings` of a source map row by row. Most rows of a bundle may belong to packages, and a library would allocate their
+ * segments too.
  */
 export class MappingReader {
   /** The offset of the next row in the mappings. */
@@ -29,7 +29,8 @@ export class MappingReader {
 
   /**
    * Reads some rows.
-   * @param visit receives the relative row, and the column, source, source line and source column of each segment, all counted from 0
+   * @param visit receives the relative row, and the column, source, source line and source column of each segment, all counted from 0. A
+   * reader that began at the first row also passes the index of the segment's name, or -1
    */
   read(rows, visit) {
     for (let row = 0; row < rows; row++) {
@@ -45,7 +46,8 @@ export class MappingReader {
     for (let offset = this.offset, field = 0, value = 0, shift = 0; offset <= end; offset++) {
       const code = offset < end ? mappings.charCodeAt(offset) : COMMA;
       if (code === COMMA) {
-        if (field > 1) visit?.(row, fields[0], fields[1], fields[2], fields[3]);
+        if (field > 1)
+          visit?.(row, fields[0], fields[1], fields[2], fields[3], field > 4 ? fields[4] : -1);
         field = 0;
         continue;
       }

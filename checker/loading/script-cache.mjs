@@ -1,16 +1,9 @@
 /** Caches bundled programs on disk, so that a command starts quickly when no source file has changed. */
 
 import { createHash } from 'node:crypto';
-import {
-  lstatSync,
-  mkdirSync,
-  readFileSync,
-  realpathSync,
-  renameSync,
-  statSync,
-  writeFileSync,
-} from 'node:fs';
+import { lstatSync, readFileSync, realpathSync, statSync } from 'node:fs';
 import { dirname, join, sep } from 'node:path';
+import { readEntry, writeEntry } from './cache-folder.cjs';
 
 /** The minimum age of a source file's last change, in milliseconds. Some file systems record times in whole seconds. */
 const MIN_AGE = 1000;
@@ -27,7 +20,7 @@ export class ScriptCache {
   /** Returns the script that is cached under a name; undefined if there is none, or if one of its source files has changed. */
   find(name) {
     try {
-      const entry = readFileSync(this.#fileOf(name));
+      const entry = readEntry(this.#fileOf(name));
       const end = entry.indexOf('\n');
       const { paths, digest } = JSON.parse(entry.toString('utf8', 0, end));
       const script = entry.subarray(end + 1);
@@ -44,31 +37,25 @@ export class ScriptCache {
    * @param lookupPaths further paths that affect the bundle, which may be missing or be links to folders
    */
   store(name, script, files, startedAt, lookupPaths = []) {
-    const file = this.#fileOf(name);
-    // Renamed when complete, because other processes may read or write the same entry.
-    const temporary = `${file}.${process.pid}.${performance.now()}`;
     try {
       const inputs = [...files, ...files.flatMap(manifestsOf), ...lookupPaths];
       const tsconfigs = [...new Set(files.flatMap(tsconfigsOf))];
       const paths = [...new Set([...inputs, ...tsconfigs])];
       // The bundler does not report which files a tsconfig.json extends.
       if (tsconfigs.some((path) => contentOf(path).includes('"extends"'))) return;
+      // The files are read before their times, so that no change can fall between the two.
+      const header = JSON.stringify({ paths, digest: digestOf(paths, script) });
       // Folders above the project, such as the home folder, change all the time, so only files count there.
       const watched = new Set([...inputs, ...tsconfigs.filter(statOf)]);
       if ([...watched].some((path) => changedAt(path) > startedAt - MIN_AGE)) return;
-      mkdirSync(this.#folder, { recursive: true });
-      writeFileSync(
-        temporary,
-        `${JSON.stringify({ paths, digest: digestOf(paths, script) })}\n${script}`,
-      );
-      renameSync(temporary, file);
+      writeEntry(this.#fileOf(name), `${header}\n${script}`);
     } catch {
       // The cache is only an optimisation: the next start bundles again.
     }
   }
 
   #fileOf(name) {
-    return join(this.#folder, createHash('sha256').update(name).digest('hex'));
+    return join(this.#folder, `${createHash('sha256').update(name).digest('hex')}.bundle`);
   }
 }
 
@@ -99,7 +86,8 @@ function digestOf(paths, script) {
 
 function contentOf(path) {
   try {
-    return readFileSync(path);
+    // Most paths are missing, and an exception is slow.
+    return statOf(path) ? readFileSync(path) : 'nothing';
   } catch (error) {
     return error.code === 'EISDIR' ? `a folder at ${realpathSync(path)}` : 'nothing';
   }

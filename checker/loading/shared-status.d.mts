@@ -9,3 +9,4 @@ export const ACTIVITY: 3;
 export const HEARTBEATS: 4;
 export const INTERRUPTED: 5;
 export function sharedArray(): Int32Array<SharedArrayBuffer>;
+export const NEEDS_ALL_SPECS: 76;

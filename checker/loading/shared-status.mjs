@@ -19,4 +19,7 @@ export const HEARTBEATS = 4;
 /** 1 if a signal has asked the current search to stop. */
 export const INTERRUPTED = 5;
 
+/** The exit code of a program that has only the named spec's module, and turns out to need the others. */
+export const NEEDS_ALL_SPECS = 76;
+
 export const sharedArray = () => new Int32Array(new SharedArrayBuffer(24));

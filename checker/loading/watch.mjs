@@ -8,7 +8,7 @@ import { formatMessages } from 'esbuild';
 import { bundleWithBrokenModules } from './broken-modules.mjs';
 import { OUTDATED, stampsOf } from './file-stamps.mjs';
 import { tsconfigCandidates } from './modules/decorators.mjs';
-import { BUILT_IN } from './modules/program-bundle.mjs';
+import { NEEDS_ALL_SPECS } from './shared-status.mjs';
 
 /** The polling interval for files, in milliseconds. */
 const INTERVAL = 200;
@@ -23,7 +23,8 @@ const HOLDS = fileURLToPath(new URL('../', import.meta.url));
 
 /**
  * Runs a TypeScript program, and runs it again whenever one of its files changes. An unfinished run is stopped first.
- * @param programOf writes the main module, and returns its path, which changes with the list of modules
+ * @param programOf writes the main module, and returns its path, which changes with the list of modules. It is told whether a run
+ * has needed all specs
  * @param extraPaths returns other files and folders on which the program depends, such as those where new modules may appear
  * @param isServer whether the program is the explorer. If it fails before it has a port, the watcher exits with its exit code
  */
@@ -31,21 +32,20 @@ export async function watch(programOf, args, extraPaths, isServer) {
   /** The script of the last run, or the errors that were shown. */
   let lastOutput;
   let sources = [];
-  const restart = () => {
+  let needsAllSpecs = false;
+  const restart = (code) => {
+    needsAllSpecs ||= code === NEEDS_ALL_SPECS;
     lastOutput = undefined;
     scheduleUpdate();
   };
   const update = async () => {
     const before = watched.size;
     for (const path of extraPaths()) watchPath(resolve(path));
-    const program = programOf();
+    const program = programOf(needsAllSpecs);
     const stamps = isServer ? undefined : stampsOf(sources);
     const { script, errors, files } = await bundleWithBrokenModules(program);
     // Nobody edits the program itself, which may be in a folder that other programs use.
-    sources = files
-      .filter((file) => !file.startsWith(BUILT_IN))
-      .map((file) => resolve(file))
-      .filter((file) => file !== program && !(isServer && file.startsWith(HOLDS)));
+    sources = files.filter((file) => file !== program && !(isServer && file.startsWith(HOLDS)));
     const paths = sources.flatMap((file) => [file, dirname(file), ...tsconfigCandidates(file)]);
     for (const path of paths) watchPath(path);
     // A file may have changed after it was read, and before it was watched.
@@ -108,7 +108,7 @@ function startChild(program, isServer, restart) {
     if (currentChild !== child) return;
     if (isServer && restartArgs.length === 0) process.exit(code ?? INTERRUPTED);
     currentChild = undefined;
-    if (code === OUTDATED) restart();
+    if (code === OUTDATED || code === NEEDS_ALL_SPECS) restart(code);
     else process.stderr.write('Waiting for a change. Press Ctrl-C to stop.\n');
   });
   currentChild = child;

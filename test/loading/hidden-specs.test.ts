@@ -1,7 +1,7 @@
 import { mkdirSync, writeFileSync } from 'node:fs';
-import { join } from 'node:path';
+import { join, resolve } from 'node:path';
 import { expect, test } from 'vitest';
-import { started } from '../commands/cli/started.ts';
+import { interruptAt, started } from '../commands/cli/started.ts';
 import { door, projectWith } from './door.ts';
 
 test('specs are found in both .holds/specs/ and specs/, and a named one is loaded alone', async () => {
@@ -26,9 +26,27 @@ test('the replay of a graph loads the module that its trace names', async () => 
 
 test('the time beside a verdict counts from the start of the process, or from the previous verdict', async () => {
   const project = projectWith({
-    'door.ts': `${door}const times = [42, 45]; process.uptime = () => times.shift();`,
-    'gate.ts': door.replaceAll('door', 'gate'),
+    'two.ts': `import { lockServerSpec } from ${JSON.stringify(resolve('specs/lock-server.ts'))};
+      export const [first, second] = ['a', 'b'].map((name) => ({ ...lockServerSpec, name }));
+      const times = [42, 45];
+      process.uptime = () => times.shift();`,
   });
-  const { out } = await started(['door', 'gate', '--workers=1'], 'check', {}, project);
+  const { out } = await started(['two.ts', '--workers=1'], 'check', {}, project);
   expect(out.match(/(?<=HOLDS .*\()[\d.]+ s/g)).toEqual(['42.0 s', '3.00 s']);
 });
+
+test.each([[[]], [['--watch']]])(
+  'with %j, a spec is found although the file of its name lacks it',
+  async (options) => {
+    const project = projectWith({ 'door.ts': 'export const one = 1;', 'house.ts': door });
+    const { code, out } = await started(
+      ['door', ...options],
+      'check',
+      {},
+      project,
+      interruptAt(/Waiting/),
+    );
+    expect(code).toBe(options.length === 0 ? 0 : 130);
+    expect(out.match(/HOLDS {2}door/g)).toHaveLength(1);
+  },
+);

@@ -23,6 +23,7 @@ beforeEach(() => {
   for (const path of ['checker/loading', 'checker/commands/cli/start.mjs'])
     cpSync(resolve(path), inProject(path), { recursive: true });
   writeFileSync(inProject('package.json'), '{}');
+  writeFileSync(inProject('checker/index.ts'), '');
   mkdirSync(inProject('node_modules'));
   for (const name of ['immutable', 'acorn'])
     symlinkSync(resolve('node_modules', name), inProject(`node_modules/${name}`));
@@ -156,14 +157,16 @@ test('a program is bundled again if the bundler has changed', async () => {
   expect(said()).toBe('41 1\n');
   const maker = inProject('checker/loading/modules/program-bundle.mjs');
   writeFileSync(maker, readFileSync(maker, 'utf8').replace('"use strict";', 'console.log("so");'));
-  expect(said()).toBe('so\n41 1\n');
+  expect(said()).toBe('so\nso\n41 1\n');
 });
 
 test('a damaged bundle is not run', async () => {
   await settled();
   expect(said()).toBe('41 1\n');
   const folder = inProject('node_modules/.cache/holds');
-  const [name] = readdirSync(folder);
+  const name = readdirSync(folder).find((one) =>
+    readFileSync(join(folder, one)).includes('answer.ts'),
+  );
   const file = join(folder, name ?? '');
   const kept = readFileSync(file, 'utf8');
   expect(kept).toContain('41;');

@@ -16,11 +16,11 @@ const OPTIONAL = ['require-call', 'require-resolve', 'dynamic-import'];
 const UNRESOLVED = /^Could not resolve (".*")$/;
 const NO_LOADER = /^No loader is configured for "[^"]*" files: (.+)$/;
 
+/** @param {string} string */
+export const escapePattern = (string) => string.replaceAll(/[\\^$.*+?()[\]{}|]/g, '\\$&');
+
 /** A filter of esbuild that matches exactly these strings. */
-export const filterOf = (strings) =>
-  new RegExp(
-    `^(${[...strings].map((string) => string.replaceAll(/[\\^$.*+?()[\]{}|]/g, '\\$&')).join('|')})$`,
-  );
+export const filterOf = (strings) => new RegExp(`^(${[...strings].map(escapePattern).join('|')})$`);
 
 /** Handles the imports and files on which earlier builds have failed, although Node.js or a test runner would accept them. */
 export class Fallbacks {

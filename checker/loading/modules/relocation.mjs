@@ -19,13 +19,14 @@ const MODULES_AND_PLACEHOLDERS =
  * near it. The code needs a variable `$holdsModule`: see `module-context.cjs`. Lines keep their numbers.
  * @param inputs those of esbuild's metafile
  * @param urlOf returns the expression for the URL of a file, unless it is to be a literal
+ * @param base the folder to which the paths in the bundle are relative
  */
-export function relocate(code, inputs, urlOf = () => undefined) {
+export function relocate(code, inputs, urlOf = () => undefined, base = '.') {
   let file;
   // Unless esbuild declares this name before the first module, it belongs to a package.
   let hasRequire = false;
   return code.replaceAll(MODULES_AND_PLACEHOLDERS, (found, path, placeholder, specifier = '') => {
-    if (Object.hasOwn(inputs, path)) file = resolve(path);
+    if (Object.hasOwn(inputs, path)) file = resolve(base, path);
     if (path !== undefined) return found;
     hasRequire ||= file === undefined;
     if (file === undefined) return found;
