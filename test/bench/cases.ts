@@ -9,6 +9,9 @@ export const SHARED_FILES: readonly string[] = [
   'specs/mongo-reconfig-safety.ts',
 ];
 
+/** A copy of the lock server's spec, which is written with another description before each run. */
+export const EDITED_SPEC = 'edited-by-benchmark';
+
 /** What is measured: the arguments of `npm run check`, by the name of the case. */
 export const CASES: Readonly<Record<string, string>> = {
   'two-phase commit, 9 managers': `${MODELS}/two-phase-commit.ts --set managers=9 --symmetry off`,
@@ -40,4 +43,5 @@ export const CASES: Readonly<Record<string, string>> = {
   'TCP, FIFO queues': `${MODELS}/tcp.ts`,
   'EWD687a, liveness with a bound': `${MODELS}/ewd687a.ts`,
   'bakery, PlusCal style': `${MODELS}/bakery.ts`,
+  'lock server, after an edit': EDITED_SPEC,
 };

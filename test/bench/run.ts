@@ -1,9 +1,10 @@
 import { execFile } from 'node:child_process';
-import { mkdtempSync, readdirSync, readFileSync, rmSync } from 'node:fs';
+import { mkdtempSync, readdirSync, readFileSync, rmSync, writeFileSync } from 'node:fs';
 import { tmpdir } from 'node:os';
 import { join } from 'node:path';
 import { fileURLToPath } from 'node:url';
 import { UsageError } from '../../checker/language/errors.ts';
+import { EDITED_SPEC } from './cases.ts';
 
 /** The folder of this checkout. */
 export const HERE: string = fileURLToPath(new URL('../..', import.meta.url));
@@ -43,6 +44,7 @@ export async function run(args: string, folder = HERE): Promise<Run> {
   const hook = `--require "${join(HERE, 'test/bench/usage.cjs')}"`;
   const NODE_OPTIONS = [process.env['NODE_OPTIONS'], hook].join(' ');
   const env = { ...process.env, NODE_OPTIONS, BENCH_USAGE: notes };
+  const edited = args.startsWith(EDITED_SPEC) ? editSpec(folder) : undefined;
   try {
     const begun = performance.now();
     const { code, out, err } = await ended(command, { cwd: folder, env, maxBuffer: Infinity });
@@ -54,10 +56,22 @@ export async function run(args: string, folder = HERE): Promise<Run> {
     return { seconds, ...usageIn(notes), report: JSON.parse(out) };
   } finally {
     rmSync(notes, { recursive: true });
+    if (edited !== undefined) rmSync(edited);
   }
 }
 
-/** Fills the caches of a case: its first run stores the bundle, and its second one the bytecode. */
+/** Writes a version of `EDITED_SPEC` that no cache has seen, and returns its path. */
+function editSpec(folder: string): string {
+  const file = join(folder, `specs/${EDITED_SPEC}.ts`);
+  const original = readFileSync(join(folder, 'specs/lock-server.ts'), 'utf8');
+  writeFileSync(
+    file,
+    original.replace("about: '", `name: '${EDITED_SPEC}', about: '${Date.now()}: `),
+  );
+  return file;
+}
+
+/** Fills the caches of a case: earlier releases store the bytecode only in the second run. */
 export async function warmUp(args: string, folder = HERE): Promise<void> {
   for (let round = 0; round < 2; round++) await run(`${args} --max-states 1`, folder);
 }
