@@ -29,6 +29,7 @@ export const CASES: Readonly<Record<string, string>> = {
   'webhook, 6 deliveries': `${MODELS}/webhook.ts`,
   'Paxos, one set of messages, symmetry': `${MODELS}/paxos-tla.ts`,
   'Fast Paxos, 144 permutations': `${MODELS}/fast-paxos.ts`,
+  'gossip, 720 permutations': `${MODELS}/gossip.ts`,
   'eight puzzle': `${MODELS}/eight-puzzle.ts`,
   'Paxos Commit, one set of messages': `${MODELS}/paxos-commit.ts`,
   'Sailfish, sets of records': `${MODELS}/sailfish.ts`,
