@@ -48,6 +48,7 @@ jobs:
       - uses: actions/setup-node@v6
         with: { node-version: 20.15.0 }
       - run: npm test
+      - run: npm run test:medium
   other-systems:
     name: README commands on ${{ matrix.os }}
     runs-on: ${{ matrix.os }}
@@ -63,3 +64,4 @@ jobs:
       - run: npm install
       - run: npm run check raft
       - run: npm test
+      - run: npm run test:medium

@@ -5,6 +5,7 @@ import {
   eventLoop,
   inEveryOrder,
   invariant,
+  rulebook,
   type Spec,
   spec,
   system,
@@ -15,7 +16,6 @@ import { checkConfiguration } from '../../../checker/search/check.ts';
 import { PURPOSES, type SearchPurpose } from '../../../checker/search/engine/purposes.ts';
 import type { CheckResult } from '../../../checker/search/engine/result.ts';
 import { searchFor } from '../../../checker/search/engine/search-for.ts';
-import { lostUpdateSpec } from '../../../specs/lost-update.ts';
 import { run } from '../../commands/cli/fake-io.ts';
 
 const ALL = Object.keys(PURPOSES) as SearchPurpose[];
@@ -152,12 +152,21 @@ test.each([
   });
 });
 
+const rules = rulebook({ mayRise: (count: number) => count < 2 });
+const rise = ({ count }: { count: number }) => rules.mayRise(count) && { count: count + 1 };
+const ruled = system({ name: 'counter', rules, define: () => behaviour({ count: 0 }, { rise }) });
+const withRule = spec(ruled, {
+  about,
+  properties: [invariant('small', ({ count }) => count <= 2)],
+  variants: { endless: { set: { mayRise: true }, violates: 'small' } },
+});
+
 test.each([
   [[], 'plain check', 'variant'],
   [['--mutate'], 'verdict', 'mutant'],
 ])('check %j runs a %s, and then searches for a %s', async (options, ...expected) => {
   const purposes = new Set<unknown>();
-  await run(['check', lostUpdateSpec.name, ...options], [lostUpdateSpec], {
+  await run(['check', withRule.name, ...options], [withRule], {
     check(scope, own) {
       purposes.add(own.purpose);
       return checkConfiguration(scope, own);
