@@ -87,6 +87,35 @@ export class HalfOpenSteps {
     return this.#ends.some(isAwaited) && !tasks.some(sleeps) && servers.nextDeadline === Infinity;
   }
 
+  /** The time at which a server next ends one of these sessions, or its blocking command, by itself. */
+  get nextExpiry(): number {
+    return Math.min(...this.#ends.map(this.#expiryOf));
+  }
+
+  readonly #expiryOf = ({ connection }: ServerEnd): number =>
+    this.#context.environment.start + (connection.expiry?.due ?? Infinity);
+
+  /** Applies the timeouts that are due by `time`, each at its own moment, because the end of a session releases its locks. */
+  async expireUntil(time: number): Promise<void> {
+    const { environment } = this.#context;
+    for (let due = this.nextExpiry; due <= time; due = this.nextExpiry) {
+      const expired = this.#ends.filter((end) => this.#expiryOf(end) === due);
+      environment.time = Math.max(environment.time, due);
+      await this.#context.settle();
+      for (const end of expired) await this.#expire(end);
+      await this.#discardResponses();
+    }
+  }
+
+  /** A blocking command that times out leaves its session open. */
+  async #expire(end: ServerEnd): Promise<void> {
+    const { pending, server, expiry } = end.connection;
+    await end.connection.timeOut();
+    if (pending?.response) return;
+    this.#context.log(end.actor, () => `${server} ends the old session after its ${expiry?.name}`);
+    await this.#close(end);
+  }
+
   async endStep({ kind, key, label }: NamedStep): Promise<void> {
     for (const end of this.#ends) {
       if (kind === 'progress') addCount(end.repetitions, `${key} ${label}`);

@@ -1,6 +1,7 @@
+import type { Redis } from 'ioredis';
 import pg from 'pg';
-import { expect, test } from 'vitest';
-import { clientsOf, ignore, valueOf } from './clients.ts';
+import { expect, onTestFinished, test } from 'vitest';
+import { clientsOf, ignore, valueOf, verdictOf } from './clients.ts';
 import {
   add,
   added,
@@ -206,4 +207,170 @@ export function lateCommands({ cache, io: [client] }: Setup): void {
     'MULTI INCR credits EXEC, sent before the crash, runs',
   );
   holds('WATCH guards it', { world, runs: { ann: creditOnce(true) }, end, set: CRASH });
+}
+
+/** A task that waits before its second attempt. It cannot tell a restart from its first start, so it waits before that too. */
+const retriedAfter = (wait: number, run: () => Promise<unknown>) =>
+  retried(() => sleep(wait).then(run));
+
+export function idleTimeouts(setup: Setup): void {
+  const { db } = setup;
+  const { pool } = clientsOf(setup);
+  const [IN_TRANSACTION, IN_SESSION] = [
+    'idle_in_transaction_session_timeout',
+    'idle_session_timeout',
+  ];
+  const FINISH = 'UPDATE jobs SET done = 1';
+  const end = ({ db }: View) => db.jobs.every(({ done }) => done === 1);
+  const skipLocked = (begin: string) => async (client: pg.PoolClient) => {
+    await client.query(begin);
+    if ((await client.query('SELECT FROM jobs FOR UPDATE SKIP LOCKED')).rowCount)
+      await client.query(FINISH);
+    await client.query('COMMIT');
+  };
+  const tryLock = async (client: pg.PoolClient) => {
+    if (await valueOf(client, 'pg_try_advisory_lock(2)')) await client.query(FINISH);
+    await client.query('SELECT pg_advisory_unlock_all()');
+  };
+  const SET_AND_LOCK = `BEGIN; SET LOCAL ${IN_TRANSACTION} = '5s'; SELECT FROM jobs FOR UPDATE SKIP LOCKED`;
+
+  for (const [cause, set] of FAULTS) {
+    test.each([
+      ['a row lock', IN_TRANSACTION, 60_000, 'holds', skipLocked('BEGIN')],
+      ['a row lock', IN_TRANSACTION, 4000, END, skipLocked('BEGIN')],
+      ['a row lock', IN_SESSION, 60_000, END, skipLocked('BEGIN')],
+      ['SET LOCAL', IN_SESSION, 60_000, 'holds', skipLocked(SET_AND_LOCK)],
+      ['a session lock', IN_SESSION, 60_000, 'holds', tryLock],
+      ['a session lock', IN_TRANSACTION, 60_000, END, tryLock],
+    ])(
+      `%s with an %s of 5 s, and a retry %i ms after a ${cause}`,
+      async (_, name, wait, verdict, work) => {
+        const own = pool({ options: `-c ${name}=5s` });
+        const runs = retriedAfter(wait, () => inSession(own, work));
+        expect(
+          await verdictOf({ world: { db }, runs, end, set: { ...set, interruptions: 0 } }),
+        ).toBe(verdict);
+      },
+    );
+  }
+
+  test('a statement that waits for a dead session gets its lock when that times out', async () => {
+    const own = pool({ options: `-c ${IN_TRANSACTION}=5s -c lock_timeout=8s` });
+    const runs = retried(() => setup.transaction((query) => query(FINISH), own));
+    await passOf({ world: { db }, runs, end, set: { loss: 1, interruptions: 0 } });
+  });
+
+  test('a timer can fire before a late request, so no warning says otherwise', async () => {
+    const runs = retriedAfter(1000, () => setup.rows(FINISH));
+    expect(await passOf({ world: { db }, runs, end, set: LOSS })).not.toContain(
+      'timer-never-first',
+    );
+  });
+
+  test('a living session that outlasts its timeout with a lock is warned of', async () => {
+    const own = pool({ options: `-c ${IN_SESSION}=5s` });
+    const ann = () =>
+      inSession(own, (client) => valueOf(client, 'pg_advisory_lock(2)').then(() => sleep(6000)));
+    expect(await verdictOf({ world: { db }, runs: { ann } })).toBe('holds, clock-stands-still');
+  });
+}
+
+export function idleRedisClients({ cache, io: [client] }: Setup): void {
+  test.each([
+    [3000, END],
+    [4000, 'holds'],
+  ])(
+    'Redis has a timeout of an hour, and a restarted task looks after %i s',
+    async (seconds, verdict) => {
+      await client.config('SET', 'timeout', 3600);
+      onTestFinished(async () => void (await client.config('SET', 'timeout', 0)));
+      const runs = retriedAfter(
+        1000 * seconds,
+        async () => (await client.get('credits')) ?? client.incr('credits'),
+      );
+      const end = ({ cache }: View) => cache['credits'] === '1';
+      expect(await verdictOf({ world: { cache }, runs, end, set: CRASH })).toBe(verdict);
+    },
+  );
+}
+
+const withOwnClient = (newRedis: () => Redis, work: (client: Redis) => Promise<unknown>) => () => {
+  const client = newRedis();
+  return work(client).finally(() => client.disconnect());
+};
+
+export function deadConsumers({ cache, io: [shared], newRedis }: Setup): void {
+  const world = { cache };
+  async function consume(client: Redis) {
+    await client.lmove('doing', 'todo', 'LEFT', 'LEFT');
+    if (await client.blmove('todo', 'doing', 'LEFT', 'LEFT', 5))
+      await client.lmove('doing', 'done', 'LEFT', 'LEFT');
+  }
+  const bob = () => shared.rpush('todo', 'job');
+  const end = ({ cache }: View) => cache['doing'] === undefined;
+  violates(
+    END,
+    'an old BLMOVE takes a job after the recovery',
+    { world, runs: { ann: withOwnClient(newRedis, consume), bob }, end, set: CRASH },
+    'sent before the crash, runs',
+  );
+
+  const send = (client: Redis, line: string) => {
+    const [name = '', ...args] = line.split(' ');
+    return client.call(name, args);
+  };
+  /** The first incarnation waits for an item. The second adds one, and must be able to read it. */
+  const handOver = (read: string, write: string) => async (client: Redis) => {
+    if (read.startsWith('X')) await send(client, 'XGROUP CREATE todo all 0 MKSTREAM').catch(ignore);
+    const isFirst = await client.setnx('started', 1);
+    if (!isFirst) await send(client, write);
+    return (await send(client, read)) !== null || isFirst === 1;
+  };
+  const getsItem = {
+    world,
+    end: ({ ann }: View) => ann.result === true,
+    set: { ...CRASH, interruptions: 1 },
+  };
+  const [PUSH, ZADD, XADD] = ['RPUSH todo job', 'ZADD todo 1 job', 'XADD todo * job 1'];
+  test.each([
+    ['BLPOP todo 5', PUSH],
+    ['BRPOP todo 5', PUSH],
+    ['BRPOPLPUSH todo doing 5', PUSH],
+    ['BLMPOP 5 1 todo LEFT', PUSH],
+    ['BZPOPMIN todo 5', ZADD],
+    ['BZPOPMAX todo 5', ZADD],
+    ['BZMPOP 5 1 todo MIN', ZADD],
+    ['XREADGROUP GROUP all ann BLOCK 5000 STREAMS todo >', XADD],
+  ])('%s of a crashed task takes an item', async (read, write) => {
+    const ann = () => handOver(read, write)(shared);
+    expect(await violationOf({ ...getsItem, runs: { ann } })).toContain(
+      `${read}, sent before the crash, runs`,
+    );
+  });
+  holds('XREAD takes nothing', {
+    ...getsItem,
+    runs: { ann: () => handOver('XREAD BLOCK 5000 STREAMS todo 0', XADD)(shared) },
+  });
+}
+
+export function deadReadsTimeOut({ cache, io: [shared], newRedis }: Setup): void {
+  const world = { cache };
+  // A command may arrive at any time, so only one that has been seen waiting must have timed out.
+  test.each([
+    [4000, END],
+    [7000, 'holds'],
+  ])('a dead BLPOP with a timeout of 5 s, and an item after %i ms', async (wait, verdict) => {
+    const ann = withOwnClient(newRedis, (client) => client.blpop('todo', 5));
+    async function bob() {
+      await sleep(1000);
+      const wasBlocked = (await shared.info('clients')).includes('blocked_clients:1');
+      await sleep(wait - 1000);
+      await shared.rpush('todo', 'job');
+      return wasBlocked;
+    }
+    const end = ({ ann, bob, cache }: View) => ann.at === 'done' || !bob.result || 'todo' in cache;
+    expect(
+      await verdictOf({ world, runs: { ann, bob }, end, set: { crash: 1, interruptions: 0 } }),
+    ).toBe(verdict);
+  });
 }

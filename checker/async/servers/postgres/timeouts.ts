@@ -4,11 +4,17 @@
  * has passed.
  */
 
+import type { Expiry } from '../contract.ts';
 import type { WireResponse } from '../wire.ts';
 import { cellsOf, parseMessages } from './messages.ts';
 
 export const SHIFT = 2 ** 30;
-const NAMES = ['lock_timeout', 'statement_timeout', 'idle_in_transaction_session_timeout'] as const;
+const NAMES = [
+  'lock_timeout',
+  'statement_timeout',
+  'idle_in_transaction_session_timeout',
+  'idle_session_timeout',
+] as const;
 const UNITS: Readonly<Record<string, number>> = { s: 1e3, min: 6e4, h: 3.6e6, d: 8.64e7 };
 
 /** After such a statement, the session may have other timeouts. */
@@ -49,9 +55,10 @@ export class SessionTimeouts {
     this.#run = run;
   }
 
-  /** Whether a real server would have ended a transaction that has been idle since the last statement. */
-  isIdleTooLong(time: number): boolean {
-    return time - this.#sentAt >= (this.#values.idle_in_transaction_session_timeout || Infinity);
+  /** When a real server would end the session if it stayed idle. */
+  idleExpiry(since: number, isInTransaction: boolean): Expiry {
+    const name = isInTransaction ? 'idle_in_transaction_session_timeout' : 'idle_session_timeout';
+    return { name, due: since + (this.#values[name] || Infinity) };
   }
 
   /** Whether the last statement may time out. */
