@@ -249,7 +249,7 @@ describe('fair cycles', () => {
   test('a short cycle ends an infinite search', async () => {
     const { outcome, states } = await jsonOf(retries, '--max-states', '200000');
     expect(outcome).toBe('violated');
-    expect(states).toBeLessThan(40_000);
+    expect(states).toBeLessThan(2000);
   });
 
   test.each([
@@ -279,6 +279,48 @@ describe('fair cycles', () => {
       });
     },
   );
+});
+
+test('a draft whose channel grows forever ends with its violation after about a thousand states', async () => {
+  const { role, protocol, step, send } = vocabulary<
+    { kind: 'probe' | 'behind' | 'snapshot' },
+    'leader' | 'follower'
+  >();
+  const leader = role<'probing' | 'waiting'>({
+    initial: () => 'probing',
+    actions: { probe: (at) => at === 'probing' && step(at, send('follower', { kind: 'probe' })) },
+    on: {
+      behind: (at, { from }) =>
+        at === 'probing' && step('waiting', send(from, { kind: 'snapshot' })),
+    },
+  });
+  const follower = role<'behind' | 'current'>({
+    initial: () => 'behind',
+    on: {
+      probe: (at, { from }) => step(at, send(from, { kind: 'behind' })),
+      snapshot: () => step('current'),
+    },
+  });
+  const roles = () => ({
+    leader: { count: 1, role: leader },
+    follower: { count: 1, role: follower },
+  });
+
+  const endlessResend = spec(protocol({ name: 'endless-resend', roles }), {
+    about: 'a leader probes until it hears back, and sends its snapshot only once',
+    network: 'fifo',
+    connections: 'all',
+    faults: { disconnect: 1 },
+    properties: [
+      eventually(
+        'it catches up',
+        each('follower', (at) => at === 'current'),
+        { fairness: weak('probe', 'deliver') },
+      ),
+    ],
+  });
+  const { outcome, states } = await jsonOf(endlessResend, '--max-states', '3000');
+  expect({ outcome, states }).toEqual({ outcome: 'violated', states: 1195 });
 });
 
 describe('full-size designs', { tags: ['nightly'], timeout: 900_000 }, () => {
