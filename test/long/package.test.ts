@@ -14,6 +14,7 @@ import {
 import { tmpdir } from 'node:os';
 import { dirname, join } from 'node:path';
 import { afterAll, beforeAll, expect, onTestFinished, test } from 'vitest';
+import { fencingSpec } from '../../specs/fencing.ts';
 import { freshCounter } from '../loading/fresh-counter.ts';
 import { EXAMPLES, firstFiles, follow, importsFrom, referencePages } from '../pages.ts';
 import { missingPostgres } from '../servers.ts';
@@ -275,6 +276,22 @@ test('another example comes with what it imports', { timeout: 120_000 }, () => {
   expect(done(FIRST, 'npx holds check')).toMatch(/^ *paxos-refines-consensus /m);
 });
 
+test('a classic comes with the traces of its variants', () => {
+  done(FIRST, 'npx holds init --example fencing');
+  const expected = Object.keys(fencingSpec.variants).map((name) => `${name}.json`);
+  expect(readdirSync(join(FIRST, 'counterexamples/fencing')).sort()).toEqual(expected.sort());
+});
+
+test('with NODE_ENV=production, a clone still installs the packages that it needs', () => {
+  const names = ['package.json', 'package-lock.json', '.npmrc'];
+  const clone = written(
+    'production',
+    Object.fromEntries(names.map((name) => [name, readFileSync(name, 'utf8')])),
+  );
+  const { out } = ran('npm install --dry-run --ignore-scripts', clone, { NODE_ENV: 'production' });
+  for (const name of ['acorn', 'typescript', 'vitest']) expect(out).toContain(`add ${name} `);
+});
+
 test('models need no module of Node, so that a browser can run them', () => {
   const esbuild = join(FIRST, 'node_modules/.bin/esbuild');
   const entry = join(installed, 'dist/index.js');
@@ -366,7 +383,10 @@ test.skipIf(missingPostgres)(
       'booking.spec.ts': bookingTest(database.url),
       'first.spec.js': SANDBOX_TEST,
       'second.spec.js': SANDBOX_TEST,
-      'frozen.spec.js': readFileSync('test/compatibility/pre-7-mutable/jest/frozen.spec.js', 'utf8'),
+      'frozen.spec.js': readFileSync(
+        'test/compatibility/pre-7-mutable/jest/frozen.spec.js',
+        'utf8',
+      ),
     });
     done(place, `npm install --no-audit ${PACKED} ${JEST}`);
     const jest = 'npx --yes --package=node@20.15.0 node node_modules/jest/bin/jest.js';

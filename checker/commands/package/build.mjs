@@ -13,6 +13,7 @@ import {
 import { builtinModules } from 'node:module';
 import { dirname, join, posix, relative } from 'node:path';
 import { build, buildSync } from 'esbuild';
+import { exampleTraces } from './example-traces.mjs';
 
 const FROM = 'checker';
 const TO = 'dist';
@@ -31,7 +32,7 @@ for (const project of ['tsconfig.build.json', 'checker/output/explorer/page/tsco
 /** Matches JavaScript modules, the WebAssembly kernel, the explorer's style sheet, the text of `init --agents` and nested manifests. */
 const isCopied = (name) =>
   /(\.([cm]js|wasm|css)|agents-section\.md|package\.json)$/.test(name) &&
-  !/(bin|build|set-up-project|update-package)\.mjs$/.test(name);
+  !/(bin|build|example-traces|set-up-project|update-package)\.mjs$/.test(name);
 
 for (const name of readdirSync(FROM, { recursive: true })) {
   if (!isCopied(name)) continue;
@@ -166,6 +167,7 @@ for (const folder of ['models', 'specs'])
       writeExample(join(folder, name), readFileSync(join(folder, name), 'utf8'));
 for (const name of readdirSync(RECIPES))
   writeExample(join('specs', name), readFileSync(join(RECIPES, name), 'utf8'));
+for (const path of exampleTraces()) cpSync(path, join(EXAMPLES, path));
 
 /**
  * Writes a model or a spec as a user of the package has it: every TypeScript project accepts imports of `.js`, and the numbered `section`

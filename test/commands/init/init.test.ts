@@ -24,6 +24,11 @@ const EXAMPLES = {
     "import { lockServer } from '../models/lock-server.js';\nexport const one = spec(lockServer);\n",
 };
 write(join(installed, 'dist/examples'), EXAMPLES);
+const TRACE = 'counterexamples/raft/wrong-majority.json';
+write(join(installed, 'dist/examples'), {
+  'specs/raft.ts': 'export const raft = spec(1);\n',
+  [TRACE]: readFileSync(TRACE),
+});
 
 function write(place: string, files: Readonly<Record<string, string | Buffer>>): void {
   for (const [path, text] of Object.entries(files)) {
@@ -103,6 +108,26 @@ test.each([
   expect(err).toContain(said);
   expect(err).toMatch(/^.* Nothing was written\.\n$/);
   expect(names()).toEqual(Object.keys(files).filter((name) => name !== 'specs'));
+});
+
+test.each([
+  ['specs/', {}, undefined],
+  ['.holds/', { 'models/user.js': '' }, '.holds/specs/raft.ts'],
+])('an example in %s comes with its traces', (_, files, module) => {
+  const { read } = init({ 'package.json': MANIFEST, ...files }, '--example', 'raft');
+  expect(JSON.parse(read(TRACE))).toEqual({ ...JSON.parse(readFileSync(TRACE, 'utf8')), module });
+});
+
+test('a trace that the project has is kept', () => {
+  const { code, read } = init({ [TRACE]: 'ours' }, '--example', 'raft');
+  expect([code, read(TRACE)]).toEqual([0, 'ours']);
+});
+
+test('the compiler gets the standard library with which the manual is tested', () => {
+  const { target } = JSON.parse(
+    init({ 'package.json': MANIFEST }).read('tsconfig.json'),
+  ).compilerOptions;
+  expect([target]).toEqual(JSON.parse(readFileSync('tsconfig.json', 'utf8')).compilerOptions.lib);
 });
 
 test('--agents adds a section to AGENTS.md, once, and renews it', () => {

@@ -34,6 +34,8 @@ test('the package is built again only if a source or the output has changed', ()
   expect(update()).toBe('');
   write('models/a.ts', '2');
   expect(update()).toBe('Building Holds …\n');
+  write('counterexamples/raft/bug.json', '{ "variant": "bug" }');
+  expect(update()).toBe('Building Holds …\n');
   rmSync(join(clone, 'dist/a.ts'));
   expect(update()).toBe('Building Holds …\n');
 });

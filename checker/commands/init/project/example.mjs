@@ -15,6 +15,7 @@ import {
 import {
   foldersUpFrom,
   isNewProject,
+  namesIn,
   readManifest,
   readText,
   SECTIONS,
@@ -22,7 +23,7 @@ import {
   warnIfIgnored,
 } from './project-files.mjs';
 
-/** The examples of the package: models/ and specs/. The repository has them at its top instead. */
+/** The examples of the package: models/, specs/ and counterexamples/. The repository has them at its top instead. */
 export const EXAMPLES = fileURLToPath(new URL('../../../examples', import.meta.url));
 
 export const DEFAULT_EXAMPLE = 'lock-server';
@@ -33,7 +34,7 @@ const TSCONFIG = `{
     "strict": true,
     "noEmit": true,
     "allowImportingTsExtensions": true,
-    "target": "es2022",
+    "target": "es2023",
     "module": "esnext",
     "moduleResolution": "bundler",
     "skipLibCheck": true
@@ -44,6 +45,7 @@ const TSCONFIG = `{
 /**
  * @typedef {object} Plan
  * @property {Map<string, string>} files the new files, by their paths in the project
+ * @property {Map<string, string>} [traces] the new traces of its variants, which only save time
  * @property {string[]} [kept] the modules of the example that the project has in an edited form
  * @property {string | undefined} [reason] why they are in the hidden folder, if they are
  */
@@ -81,8 +83,28 @@ export function planExample(project, example) {
     if (![text, withTsImports].includes(readText(join(project, path), text))) kept.push(path);
     files.set(path, allowsTsImports ? withTsImports : text);
   }
-  const missing = [...files, ...settings].filter(([path]) => !existsSync(join(project, path)));
-  return { files: new Map(missing), kept, reason };
+  /** @param {[string, string][]} entries */
+  const missing = (entries) =>
+    new Map(entries.filter(([path]) => !existsSync(join(project, path))));
+  const traces = [...sources.keys()].flatMap((source) => readTraces(source, root));
+  return { files: missing([...files, ...settings]), traces: missing(traces), kept, reason };
+}
+
+/**
+ * The paths and contents of the traces that the package has for a module.
+ * @param {string} source
+ * @param {string} root the folder for models/ and specs/
+ * @returns {[string, string][]}
+ */
+function readTraces(source, root) {
+  if (!source.startsWith('specs/')) return [];
+  const folder = `counterexamples/${source.slice('specs/'.length, -'.ts'.length)}`;
+  // A trace names its spec's file if that is outside specs/.
+  const module = root === '.' ? '' : `\n  "module": "${root}/${source}",`;
+  return namesIn(join(EXAMPLES, folder)).map((name) => [
+    `${folder}/${name}`,
+    readFileSync(join(EXAMPLES, folder, name), 'utf8').replace(/"spec": .*/, `$&${module}`),
+  ]);
 }
 
 /**
@@ -131,11 +153,11 @@ function readWithImports(path, sources = new Map()) {
  * Carries out a plan in the current folder. Returns whether package.json has gained a dependency, which must then be installed.
  * @param {Plan} plan
  */
-export function writeExample({ files, kept = [], reason }) {
+export function writeExample({ files, traces = new Map(), kept = [], reason }) {
   const manifest = readManifest('.');
   const updated = withImmutable(manifest);
   const [indent = '  '] = /^[ \t]+(?=")/m.exec(readText('package.json', '')) ?? [];
-  const changes = new Map(files);
+  const changes = new Map([...files, ...traces]);
   if (updated !== manifest)
     changes.set('package.json', `${JSON.stringify(updated, null, indent)}\n`);
   writeAll(changes);
