@@ -139,7 +139,7 @@ describe('a result that changes after the search is reported', () => {
     const seen = new Set<number>();
     const early = (state: number) =>
       seen.add(state).size < 25 || (seen.size === 25 && state === 44);
-    const options = searching('bfs', { purpose: 'widening' });
+    const options = searching('bfs', { purpose: 'mutant' });
     const { properties } = await checkConfiguration(configure(counters(() => 0, early)), options);
     expect(properties).toMatchObject([{ status: 'violated', foundByAudit: true }]);
   });

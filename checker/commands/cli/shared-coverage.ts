@@ -33,6 +33,7 @@ export function sharingCoverage(specs: readonly Spec[], search: SearchSpec): Sea
       (one) => (one.status === 'fulfilled' ? searchesOf(one.value.result) : []),
     );
     const shared = withHitsElsewhere(results, hitsIn(others));
-    return { ...report, result: diagnose(scopes, shared, report.result) };
+    const result = diagnose({ configurations: scopes, results: shared, combined: report.result });
+    return { ...report, result };
   };
 }

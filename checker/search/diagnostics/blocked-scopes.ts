@@ -9,12 +9,9 @@ import type { CheckResult } from '../engine/result.ts';
 import { functionLocation } from '../reflection/function-location.ts';
 import { functionsOf } from '../semantics/action-names.ts';
 import { canBeBlocked } from '../verdict.ts';
+import type { SearchedScopes } from './detector.ts';
 
-/** @param results one for each of the scopes that were searched, in order */
-export function blockingFindings(
-  scopes: readonly Configuration[],
-  results: readonly CheckResult[],
-): readonly Finding[] {
+export function blockingFindings({ configurations: scopes, results }: SearchedScopes): Finding[] {
   if (results.some(({ outcome }) => outcome === 'violated')) return [];
   const { spec, accept = {} } = scopes[0]!;
   const findings = results.flatMap(({ blocked }, index) =>

@@ -1,63 +1,54 @@
 import { Asymmetry, InvalidValue, NotPure, NotShiftInvariant } from '../../language/errors.ts';
-import type { Finding } from '../../language/findings/finding.ts';
+import { lazy } from '../../language/lazy.ts';
 import type { ModelInstance } from '../../language/model/instance.ts';
+import { type Wrap, wrapModelFunctions } from '../../language/model/transform.ts';
 import type { Configuration } from '../../language/spec/configuration.ts';
+import { asWrapperOf } from '../../language/values/wrappers.ts';
 import type { Exploration } from '../engine/engine.ts';
 import { type DiagnosticEvidence, mergeEvidence } from '../engine/evidence.ts';
 import { skips } from '../engine/purposes.ts';
 import type { CheckResult, PropertyResult, SearchOptions } from '../engine/result.ts';
 import type { Deadline } from '../limits/deadline.ts';
 import { setActivity } from '../limits/running-call.ts';
-import type { ModelState } from '../semantics/transition-system.ts';
 import { CoverageRecorder } from './coverage/recorder.ts';
+import { type Detector, meets, type SearchObserver, type SearchStart } from './detector.ts';
+import { DETECTORS } from './detectors.ts';
 import { withSource } from './error-source.ts';
-import { type Examination, examine } from './examine.ts';
 import { watchVariables } from './hidden-state/changed-variables.ts';
-import { nameChangedVariables, watchHiddenState } from './hidden-state/watch.ts';
-import { findDiscardedResults } from './model/discarded-results.ts';
-import { findMisspeltWrites } from './model/misspelt-writes.ts';
-import { sampleOf } from './model/sample.ts';
-import { droppedByUnlimitedBudget } from './model/unlimited-breaks.ts';
 import { type Premise, premisesOf } from './properties/premises.ts';
-import { UndefinedResponses } from './properties/undefined-responses.ts';
-import { partialWitnesses, trivialWitnesses } from './properties/vacuity.ts';
-import { SearchMonitor } from './search-monitor.ts';
+import { markVacuous } from './properties/vacuity.ts';
+import { replaySample, type SearchSample } from './sample.ts';
 
-/** Runs all diagnostics for one search, and gathers their findings: before it starts, while it runs and after it ends. */
+/** Runs the detectors that the purpose of one search selects, and gathers their evidence. */
 export class SearchDiagnosis {
   /** The declared properties are followed by a witness for each premise, a situation without which a property is vacuous. */
   readonly configuration: Configuration;
   readonly #premises: readonly Premise[];
-  readonly #monitor: SearchMonitor;
-  readonly #responses: UndefinedResponses;
   readonly #recorder = CoverageRecorder.create();
-  readonly #hiddenState: ReturnType<typeof watchHiddenState> | undefined;
-  readonly #outerVariables: ReturnType<typeof watchVariables> | undefined;
+  readonly #start: SearchStart;
+  readonly #observers = new Map<Detector, SearchObserver>();
 
   constructor(configuration: Configuration, options: SearchOptions) {
-    this.#monitor = new SearchMonitor(configuration);
-    this.#responses = new UndefinedResponses(configuration.model);
     this.#premises = configuration.properties.flatMap(premisesOf);
     const witnesses = this.#premises.map(({ witness }) => witness);
     this.configuration = {
       ...configuration,
       properties: [...configuration.properties, ...witnesses],
     };
-    const outerVariables = skips(options, 'hidden state')
-      ? undefined
-      : watchVariables(configuration);
-    this.#hiddenState =
-      outerVariables &&
-      watchHiddenState(configuration, outerVariables.changes, options.round !== undefined);
-    this.#outerVariables = outerVariables;
+    this.#start = { options, outerVariables: lazy(() => watchVariables(configuration)) };
+    for (const detector of skips(options, 'diagnostics') ? [] : DETECTORS) {
+      const { work, observe, examine } = detector;
+      if (work && skips(options, work)) continue;
+      const observer = examine ? { conclude: examine } : observe?.(configuration, this.#start);
+      if (observer) this.#observers.set(detector, observer);
+    }
   }
 
   /** The configuration for the engine, with its functions wrapped for observation. */
   instrument(model: ModelInstance): Configuration {
-    const watched = this.#monitor.instrument({
-      ...this.configuration,
-      model: this.#responses.instrument(model),
-    });
+    const plain = { ...this.configuration, model };
+    const watched =
+      model.kind === 'system' ? plain : observed(plain, [...this.#observers.values()]);
     return this.#recorder?.instrument(watched) ?? watched;
   }
 
@@ -68,84 +59,60 @@ export class SearchDiagnosis {
    */
   async conclude(
     exploration: Exploration,
-    results: readonly PropertyResult[],
+    properties: readonly PropertyResult[],
     deadline: Deadline,
-  ): Promise<
-    DiagnosticEvidence & Pick<CheckResult, 'properties' | 'coverage'> & Pick<Examination, 'samples'>
-  > {
+  ): Promise<DiagnosticEvidence & Pick<CheckResult, 'properties' | 'coverage'> & SearchSample> {
     setActivity('checking a sample of states');
-    const roleFindings = await deadline.run(() => this.#monitor.roles.findings());
-    const examination = await deadline.run(() => examine(this.configuration, exploration));
-    await deadline.run(() => this.#recorder?.evaluateOnStuttering(examination.samples));
-    const hiddenFindings = (await this.#hiddenState?.(exploration, deadline)) ?? [];
-    // These calls come last, because they could set a changed variable back to its first value.
-    const lostUpdates = await deadline.run(() => this.#findLostUpdates(examination.states));
-    const { complete, restored } = exploration;
-    const responses = complete ? await deadline.run(() => this.#responses.findings(!restored)) : [];
-    const isPass = complete && results.every(({ status }) => status !== 'violated');
-    const omissions = isPass ? await deadline.run(() => this.#findOmissions(exploration)) : [];
-    const first = this.configuration.properties.length - this.#premises.length;
-    const unreached = this.#premises.filter(
-      (_, index) => exploration.decisions[first + index]?.kind === 'nothing',
-    );
-    const vacuityReason = (name: string) =>
-      unreached.find(({ witness }) => witness.name === name)?.vacuityReason ??
-      examination.vacuityReasons.get(name);
-    return {
-      ...mergeEvidence([
-        examination,
-        {
-          findings: [
-            ...lostUpdates,
-            ...hiddenFindings,
-            ...roleFindings,
-            ...responses,
-            ...omissions,
-          ],
-        },
-        this.#monitor.evidence(this.configuration, exploration),
-        trivialWitnesses(results),
-        { findings: complete ? partialWitnesses(results) : [] },
-      ]),
-      samples: examination.samples,
-      // A resumed search has not seen what ran before.
-      ...(this.#recorder && !exploration.restored && { coverage: this.#recorder.coverage }),
-      properties: results.map((result) => {
-        const untested = result.status === 'holds' && vacuityReason(result.name);
-        return untested ? { ...result, untested } : result;
-      }),
-    };
+    const { configuration } = this;
+    const sample = lazy(() => replaySample(configuration, exploration));
+    const search = { ...exploration, ...this.#start, configuration, properties, deadline, sample };
+    const evidence: DiagnosticEvidence[] = [];
+    for (const [{ needs }, observer] of this.#observers) {
+      if (!meets(needs, search)) continue;
+      const conclusion = await deadline.run(() => observer.conclude(search));
+      evidence.push('length' in conclusion ? { findings: conclusion } : conclusion);
+    }
+    return deadline.run(() => {
+      const { model } = configuration;
+      if (model.kind === 'system')
+        evidence.push({ findings: model.findings?.(search.complete) ?? [] });
+      this.#recorder?.evaluateOnStuttering(sample().executions);
+      return {
+        ...mergeEvidence(evidence),
+        ...sample(),
+        // A resumed search has not seen what ran before.
+        ...(this.#recorder && !exploration.restored && { coverage: this.#recorder.coverage }),
+        properties: markVacuous(search, this.#premises),
+      };
+    });
   }
 
   /** Adds the location and the remedy to an error that ended the search. */
   explain(error: unknown): unknown {
-    if (this.#outerVariables) nameChangedVariables(error, this.#outerVariables.changes);
-    const explained = this.#monitor.roles.explain(error);
+    let explained = error;
+    // The name of a changed variable must take the place of the possible causes before `watchRoles` rewords them.
+    for (const observer of [...this.#observers.values()].reverse())
+      explained = observer.explain?.(explained) ?? explained;
     for (const kind of [NotPure, Asymmetry, NotShiftInvariant, InvalidValue])
       if (explained instanceof kind)
         explained.message = withSource(explained.message, this.configuration);
     return explained;
   }
+}
 
-  /** The behaviour of real connections that this model has met, and that the semantics leaves out. */
-  #findOmissions({ hasOverflowed }: Exploration): readonly Finding[] {
-    // Only a search on which a verdict rests watches the outer variables.
-    const crossed = this.#outerVariables && this.#monitor.dials?.findings(this.configuration);
-    return [
-      ...(crossed ?? []),
-      ...(hasOverflowed ? [droppedByUnlimitedBudget(this.configuration)] : []),
-    ];
-  }
-
-  #findLostUpdates(states: readonly ModelState[]): readonly Finding[] {
-    const functions = this.#outerVariables?.functions ?? [];
-    const { model } = this.configuration;
-    // Holds generates the actions of async code.
-    const isAsync = model.kind === 'system' && model.isAsync;
-    if (isAsync || functions.length === 0) return [];
-    const sample = sampleOf(this.configuration, functions, states);
-    // A field that seems never to be read may be there for a property that is not selected.
-    const misspelt = this.configuration.unchecked?.length ? [] : findMisspeltWrites(sample);
-    return [...findDiscardedResults(sample), ...misspelt];
-  }
+/** Installs the hooks of the observers. The listeners of a function are chosen once, and share one wrapper. */
+function observed(original: Configuration, observers: readonly SearchObserver[]): Configuration {
+  const wrap: Wrap = (name, fn, isHandler = false, role = '') => {
+    const listeners = observers.flatMap(
+      (one) => one.listenTo?.({ name, fn, isHandler, role }) ?? [],
+    );
+    const heard = asWrapperOf(fn, (...args) => {
+      const outcome = fn(...args);
+      for (const listener of listeners) listener(args, outcome);
+      return outcome;
+    });
+    return observers.reduce((run, one) => one.wrap?.(name, run, isHandler, role) ?? run, heard);
+  };
+  const wrapped = { ...original, model: wrapModelFunctions(original.model, wrap) };
+  return observers.reduce((inner, one) => one.instrument?.(inner) ?? inner, wrapped);
 }

@@ -6,13 +6,14 @@ import type { Finding } from '../../../language/findings/finding.ts';
 import { adversaryOf, type Certificate } from '../../../language/model/adversary/definition.ts';
 import { RECEIPT } from '../../../language/model/adversary/steps.ts';
 import { type Message, Step, toAlternatives } from '../../../language/model/effects.ts';
-import type { ModelInstance } from '../../../language/model/instance.ts';
 import type { Delivered } from '../../../language/model/role.ts';
+import type { Configuration } from '../../../language/spec/configuration.ts';
 import { canonicalKey } from '../../../language/values/canonical-key.ts';
 import { ProcessId } from '../../../language/values/process-id.ts';
 import { uniqueBy } from '../../../language/values/sort-by-key.ts';
 import type { AnyFunction } from '../../../language/values/wrappers.ts';
 import { functionLocation } from '../../reflection/function-location.ts';
+import type { RoleFunction, SearchObserver } from '../detector.ts';
 
 interface HandlerCall {
   readonly fn: AnyFunction;
@@ -25,30 +26,27 @@ interface HandlerCall {
 const SAMPLE_SIZE = 500;
 
 /** Samples the calls of handlers that have a result: those of the adversary, and those that receive a message of one of several traitors. */
-export function watchAdversaryMisuse(model: ModelInstance) {
+export function watchAdversaryMisuse({ model }: Configuration): SearchObserver | undefined {
   const adversary = adversaryOf(model);
   if (adversary === undefined) return undefined;
   const { traitors, certificates } = adversary;
   const quorums = new Map<string, number>();
   const signatures = new Map<string, HandlerCall[]>();
   const lies = new Map<string, HandlerCall[]>();
+  const record = ({ role, fn }: RoleFunction, args: never[], outcome: unknown): void => {
+    const [local, message, context] = args;
+    const call: HandlerCall = { fn, local, message: message!, context };
+    const { kind, from } = call.message;
+    if (kind === RECEIPT)
+      quorums.set(Reflect.get(call.message, 'name'), Reflect.get(call.message, 'signers'));
+    const isSignature = role === adversary.name;
+    if (!isSignature && (from.role !== adversary.name || traitors < 2)) return;
+    const calls = getOrCreate(isSignature ? signatures : lies, `${role} ${kind}`, () => []);
+    if (calls.length < SAMPLE_SIZE && toAlternatives(outcome).length > 0) calls.push(call);
+  };
   return {
-    record(
-      role: string,
-      fn: AnyFunction,
-      [local, message, context]: never[],
-      outcome: unknown,
-    ): void {
-      const call: HandlerCall = { fn, local, message: message!, context };
-      const { kind, from } = call.message;
-      if (kind === RECEIPT)
-        quorums.set(Reflect.get(call.message, 'name'), Reflect.get(call.message, 'signers'));
-      const isSignature = role === adversary.name;
-      if (!isSignature && (from.role !== adversary.name || traitors < 2)) return;
-      const calls = getOrCreate(isSignature ? signatures : lies, `${role} ${kind}`, () => []);
-      if (calls.length < SAMPLE_SIZE && toAlternatives(outcome).length > 0) calls.push(call);
-    },
-    findings: (): readonly Finding[] => [
+    listenTo: (target) => (target.isHandler ? (...call) => record(target, ...call) : undefined),
+    conclude: () => [
       ...[...quorums].flatMap(([name, quorum]) => {
         const calls = signatures.get(`${adversary.name} ${certificates[name]!.of}`) ?? [];
         return findMissingSame(name, certificates[name]!, quorum, calls);

@@ -14,6 +14,7 @@ import { exceededBound, transitionSystemOf } from '../../semantics/configured-sy
 import { isOverConnection } from '../../semantics/inbox.ts';
 import type { Successor } from '../../semantics/transition-system.ts';
 import { actionOf, laneOf } from '../../semantics/transition-text.ts';
+import type { SearchObserver } from '../detector.ts';
 
 /** The reference semantics is slow, and processes dial early. */
 const MAX_TRANSITIONS = 3_000;
@@ -24,25 +25,26 @@ type Ends = Map<List<string>, 'dialled' | 'accepted'>;
 const endOf = (self: unknown, peer: unknown) => List([String(self), String(peer)]);
 
 /** Observes which roles dial and close, so that only a model in which dials may cross pays for the search. */
-export class CrossedDials {
-  readonly #dials = new Set<string>();
-  readonly #closes = new Set<string>();
-
+export function watchDials(configuration: Configuration): SearchObserver | undefined {
+  if (configuration.environment.connections.length === 0) return undefined;
+  const dials = new Set<string>();
+  const closes = new Set<string>();
+  const isMutual = (pair: string) =>
+    dials.has(pair) && dials.has(pair.split('\n').reverse().join('\n'));
   /** @param sender the sender of the message that the function handles, to which it only replies */
-  record(role: string, outcome: unknown, sender: unknown): void {
+  function record(role: string, outcome: unknown, sender: unknown): void {
     for (const step of toAlternatives(outcome))
       for (const output of step instanceof Step ? step.sends : []) {
         const pair = `${role}\n${output.to?.role}`;
-        if (isClose(output)) this.#closes.add(pair);
-        else if (output.to !== sender) this.#dials.add(pair);
+        if (isClose(output)) closes.add(pair);
+        else if (output.to !== sender) dials.add(pair);
       }
   }
-
-  findings(configuration: Configuration): readonly Finding[] {
-    const isMutual = (pair: string) =>
-      this.#dials.has(pair) && this.#dials.has(pair.split('\n').reverse().join('\n'));
-    return [...this.#closes].some(isMutual) ? findCrossedClose(configuration) : [];
-  }
+  return {
+    listenTo: (target) => (args, outcome) =>
+      record(target.role, outcome, target.isHandler && args[1]?.['from']),
+    conclude: () => ([...closes].some(isMutual) ? findCrossedClose(configuration) : []),
+  };
 }
 
 function findCrossedClose(configuration: Configuration): readonly Finding[] {

@@ -15,20 +15,18 @@ import {
   type ModelExecution,
 } from '../../trace/execution.ts';
 import { decodeProcess } from '../../trace/process-json.ts';
+import type { FinishedSearch } from '../detector.ts';
 
 /**
  * Each finding rests on an execution within the bounds. A process that may restart at all can do so at the very start, unless a bound forbids it.
- * @param samples executions of the search, which may have later restarts
+ * The sampled executions may have later restarts.
  */
-export function findLostTimers(
-  configuration: Configuration,
-  samples: readonly ModelExecution[],
-): readonly Finding[] {
+export function findLostTimers({ configuration, sample }: FinishedSearch): readonly Finding[] {
   if (configuration.environment.budget.restart === 0) return [];
   const findings = configuration.model.processes
     .filter(({ role }) => role.timers && !(definitionOf(role) ?? role).recover)
     .flatMap((process) => {
-      const executions = [...immediateRestarts(configuration, process), ...samples];
+      const executions = [...immediateRestarts(configuration, process), ...sample().executions];
       const lost = new Set(executions.flatMap((execution) => timersLostIn(execution, process)));
       return lost.size === 0 ? [] : timersNotRestarted(process, [...lost].sort());
     });

@@ -17,9 +17,11 @@ import {
   describeMutableValue,
   USE_MUTABLE_ROLE,
 } from '../../../language/model/rejections.ts';
-import type { AnyFunction } from '../../../language/values/wrappers.ts';
+import type { Configuration } from '../../../language/spec/configuration.ts';
+import { asWrapperOf } from '../../../language/values/wrappers.ts';
 import { checkDeadline } from '../../limits/deadline.ts';
 import { runAttributed } from '../../limits/running-call.ts';
+import type { SearchObserver } from '../detector.ts';
 
 const MODULE_STATE_HINT =
   'A model must be pure. Look for a module variable or a static field that a step changes, and move it into a field of an object that initial returns.';
@@ -40,7 +42,7 @@ type PureCall = { readonly name: string; readonly fn: object; outcome?: unknown 
  * Observes the calls of roles' functions during a search. For mutable roles, whose state is ordinary objects, a `CopyChecker` tests that
  * cloning their objects preserves their behaviour. For pure roles, it stores the last call, so that an error can name the likely cause.
  */
-export function watchRoles(model: ModelInstance) {
+export function watchRoles({ model }: Configuration): SearchObserver {
   const mutable = Object.entries(model.roles).filter(([, role]) => definitionOf(role));
   const cloneChecks = new Map(mutable.map(([name]) => [name, new CopyChecker()]));
   const isUnordered = mutable.every(([, role]) => definitionOf(role)?.unordered);
@@ -48,19 +50,20 @@ export function watchRoles(model: ModelInstance) {
   /** The function of a pure role that ran last, and its result. */
   let last: PureCall | undefined;
   return {
-    call(name: string, role: string, fn: AnyFunction, args: never[]): unknown {
-      activeCaller.copyChecker = cloneChecks.get(role);
-      last = activeCaller.copyChecker ? undefined : { name, fn };
-      try {
-        const outcome = fn(...args);
-        if (last) last.outcome = outcome;
-        return outcome;
-      } finally {
-        activeCaller.copyChecker = undefined;
-      }
-    },
+    wrap: (name, fn, _, role = '') =>
+      asWrapperOf(fn, (...args) => {
+        activeCaller.copyChecker = cloneChecks.get(role);
+        last = activeCaller.copyChecker ? undefined : { name, fn };
+        try {
+          const outcome = fn(...args);
+          if (last) last.outcome = outcome;
+          return outcome;
+        } finally {
+          activeCaller.copyChecker = undefined;
+        }
+      }),
     /** @throws ModelError if a copy of an object behaves differently from the original */
-    findings: (): readonly Finding[] =>
+    conclude: (): readonly Finding[] =>
       [...cloneChecks].flatMap(([role, cloneCheck]) => {
         cloneCheck.check(role, (call) => {
           checkDeadline();

@@ -15,6 +15,7 @@ import { ownFieldCount } from '../../../language/values/value.ts';
 import { createFieldWatcher, type UnknownField } from '../../../language/values/watch-fields.ts';
 import type { ModelState } from '../../semantics/transition-system.ts';
 import { callFunctions } from '../call-functions.ts';
+import type { FinishedSearch } from '../detector.ts';
 import { misspeltWriteFinding } from './misspelt-writes.ts';
 
 /** The maximum number of states in which the functions are called. */
@@ -39,16 +40,12 @@ interface Read {
 /**
  * Calls the model and its properties in some states, and finds their reads of missing fields. Models also run without type checking, and
  * then a misspelt field is undefined, so that `!(trem > 3)` is true in every state.
- * @param hasKeyWith whether the canonical key of any value in the search contains all these substrings
  * @throws ModelError if no object of its type can have the field
  */
-export function findUnknownFields(
-  configuration: Configuration,
-  states: readonly ModelState[],
-  hasKeyWith: KeySearch,
-): readonly Finding[] {
+export function findUnknownFields(search: FinishedSearch): readonly Finding[] {
+  const { configuration, complete, sample, hasKeyContaining: hasKeyWith } = search;
   const findings = new Map<string, Finding | undefined>();
-  for (const read of collectReads(configuration, states.slice(0, MAX_STATES))) {
+  for (const read of collectReads(configuration, sample().states.slice(0, MAX_STATES))) {
     const { property, field, ownerKind: of } = read;
     rejectImpossibleRead(configuration.spec, read);
     const subject = `${field.name} in ${property ?? read.name}`;
@@ -66,7 +63,11 @@ export function findUnknownFields(
       existsElsewhere ? undefined : unknownFieldFinding(read, subject, intended),
     );
   }
-  return [...findings.values()].filter((finding) => finding !== undefined);
+  // In an incomplete search a later value may have the field, but it may also explain a violation.
+  const isPremature = ({ property }: Finding) =>
+    !complete &&
+    search.properties.some((one) => one.name === property && one.status !== 'violated');
+  return [...findings.values()].flatMap((one) => (one && !isPremature(one) ? one : []));
 }
 
 /** Whether an object is plain or made by `value`, so that its type may have optional fields. */

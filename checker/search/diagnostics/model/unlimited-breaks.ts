@@ -1,12 +1,14 @@
 import type { Finding } from '../../../language/findings/finding.ts';
 import type { Configuration } from '../../../language/spec/configuration.ts';
+import { meets, type SearchedScopes } from '../detector.ts';
+
+export const findDroppedMessages = ({ configurations, results }: SearchedScopes): Finding[] =>
+  results.flatMap((result, index) =>
+    result.hasOverflowed && meets('a pass', result) ? droppedMessages(configurations[index]!) : [],
+  );
 
 /** The warning for a search in which an unlimited budget has dropped messages, and so has checked less than a finite one. */
-export function droppedByUnlimitedBudget({
-  spec,
-  scope,
-  environment: { budget },
-}: Configuration): Finding {
+function droppedMessages({ spec, scope, environment: { budget } }: Configuration): Finding {
   const faults = [
     ...(budget.disconnect === Infinity ? ['disconnect'] : []),
     ...(Math.min(budget.crash, budget.restart) === Infinity ? ['crash', 'restart'] : []),

@@ -1,11 +1,11 @@
-import type { Configuration } from '../../../language/spec/configuration.ts';
 import { FAULT_TABLE } from '../../../language/spec/fault-table.ts';
 import { FAULTS } from '../../../language/spec/faults.ts';
 import { spendableBudgets } from '../../../language/spec/spendable-budgets.ts';
 import { type DiagnosticEvidence, mergeEvidence, reportUnless } from '../../engine/evidence.ts';
+import type { FinishedSearch } from '../detector.ts';
 
 /** Warns of a number of disk faults that the crashes do not allow. A fault that cannot happen at all gets `action-never-taken`. */
-export function findUnspendableBudgets(configuration: Configuration): DiagnosticEvidence {
+export function findUnspendableBudgets({ configuration }: FinishedSearch): DiagnosticEvidence {
   const limits = spendableBudgets(configuration);
   return mergeEvidence(
     FAULTS.filter((fault) => FAULT_TABLE[fault].countsAs === 'crash').map((fault) => {

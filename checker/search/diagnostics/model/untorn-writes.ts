@@ -18,12 +18,11 @@ import { joinNames } from '../../../language/values/format.ts';
 import { unwrapFunction } from '../../../language/values/wrappers.ts';
 import type { DiagnosticEvidence } from '../../engine/evidence.ts';
 import { functionLocation } from '../../reflection/function-location.ts';
+import type { SearchObserver } from '../detector.ts';
 
 /** Observes the steps of the roles that may crash; undefined if no write can be torn. */
-export function watchWrites({
-  model,
-  environment: { budget, crashing, writeOrder },
-}: Configuration) {
+export function watchWrites({ model, environment }: Configuration): SearchObserver | undefined {
+  const { budget, crashing, writeOrder } = environment;
   if (budget.tornWrite === 0 || budget.crash === 0) return undefined;
   const separatedRoles = new Set<string>();
   /** The first step of each role that changes several parts of a field, and its first recovery that changes several fields. */
@@ -58,17 +57,18 @@ export function watchWrites({
   }
 
   return {
-    record(name: string, role: string, fn: object, local: unknown, outcome: unknown): void {
-      if (name === `${role} initial` || !isAmong(role, crashing)) return;
+    listenTo({ name, role, fn }) {
+      if (name === `${role} initial` || !isAmong(role, crashing)) return undefined;
       // An action may be called recover too.
       const recover = name === `${role} recover` && model.roles[role]?.recover;
       const isRecovery = !!recover && unwrapFunction(recover) === unwrapFunction(fn);
-      if ((isRecovery ? recoveries : separatedRoles).has(role)) return;
-      // The engine rejects an invalid state with a better message.
-      ignoringErrors(() => recordSteps(role, fn, isRecovery, local, outcome));
+      return (args, outcome) => {
+        if ((isRecovery ? recoveries : separatedRoles).has(role)) return;
+        // The engine rejects an invalid state with a better message.
+        ignoringErrors(() => recordSteps(role, fn, isRecovery, args[0], outcome));
+      };
     },
-    /** Meaningful only after a complete search. */
-    evidence: (): DiagnosticEvidence => ({
+    conclude: (): DiagnosticEvidence => ({
       findings: [
         ...Array.from(nested, fieldNeverTorn),
         ...Array.from(recoveries, recoverNeverTorn),

@@ -6,11 +6,13 @@ import { RECEIPT } from '../../../language/model/adversary/steps.ts';
 import type { Message } from '../../../language/model/effects.ts';
 import type { ModelInstance } from '../../../language/model/instance.ts';
 import type { Delivered } from '../../../language/model/role.ts';
+import type { Configuration } from '../../../language/spec/configuration.ts';
 import { type DiagnosticEvidence, mergeEvidence, reportUnless } from '../../engine/evidence.ts';
 import { functionLocation } from '../../reflection/function-location.ts';
+import type { SearchObserver } from '../detector.ts';
 
 /** Observes the messages that handlers are called with. Each has been sent to that role in some execution. */
-export function watchAdversary(model: ModelInstance) {
+export function watchAdversary({ model }: Configuration): SearchObserver | undefined {
   const adversary = adversaryOf(model);
   if (adversary === undefined) return undefined;
   const calledHandlers = new Set<string>();
@@ -50,18 +52,16 @@ export function watchAdversary(model: ModelInstance) {
     });
 
   return {
-    /** @param handler the role and the kind of message */
-    record(handler: string, message: Delivered<Message>): void {
-      calledHandlers.add(handler);
+    listenTo: (target) => (args) => {
+      if (!target.isHandler) return;
+      const message: Delivered<Message> = args[1]!;
+      calledHandlers.add(target.name);
       if (message.from.role === adversary.name) kindsOfTraitors.add(message.kind);
       if (message.kind === RECEIPT)
         formed.set(Reflect.get(message, 'name'), Reflect.get(message, 'signers'));
     },
-    /**
-     * Meaningful only after a complete search.
-     * @throws ModelError if the traitors are a quorum, but their votes are not listed. A counterexample is valid even then, but a pass is not
-     */
-    evidence(): DiagnosticEvidence {
+    /** @throws ModelError if the traitors are a quorum, but their votes are not listed. A counterexample is valid even then, but a pass is not */
+    conclude(): DiagnosticEvidence {
       const roles = new Set(model.processes.map(({ roleName }) => roleName));
       roles.delete(adversary.name);
       return mergeEvidence([

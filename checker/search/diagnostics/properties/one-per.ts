@@ -3,9 +3,15 @@
 import { Set as ImmutableSet } from 'immutable';
 import { getOrCreate } from '../../../language/collections.ts';
 import type { OnePerListener } from '../../../language/property/predicates.ts';
+import { onePerListener } from '../../../language/property/predicates.ts';
+import type { Configuration } from '../../../language/spec/configuration.ts';
 import { isObject } from '../../../language/validators.ts';
+import { mergeEvidence, reportUnless } from '../../engine/evidence.ts';
+import type { SearchObserver } from '../detector.ts';
 import { EventsByKey } from './events-by-key.ts';
 import { isInjectiveKey } from './injective-key.ts';
+import { onePerCannotFail } from './vacuity.ts';
+import { wrapCallsOfProperties } from './wrap-calls.ts';
 
 /** The maximum number of calls in which the key of a `onePer` is tested. */
 const MAX_TESTS = 32;
@@ -17,11 +23,28 @@ interface Use {
   readonly events: EventsByKey;
 }
 
+export function watchOnePer({ model, properties }: Configuration): SearchObserver | undefined {
+  if (model.history === undefined) return undefined;
+  const monitors = new Map(properties.map(({ name }) => [name, new OnePerMonitor()]));
+  const isSymmetric = model.symmetricValues.some(({ length }) => length > 1);
+  const evidenceOf = ([name, monitor]: [string, OnePerMonitor]) =>
+    monitor.hasEvents ? reportUnless(!monitor.cannotFail(isSymmetric), onePerCannotFail(name)) : {};
+  return {
+    instrument: wrapCallsOfProperties((property, fn, args) =>
+      onePerListener.with(
+        (...call) => monitors.get(property)?.record(args.at(-1), ...call),
+        () => fn(...args),
+      ),
+    ),
+    conclude: () => mergeEvidence(Array.from(monitors, evidenceOf)),
+  };
+}
+
 /**
  * Finds a `onePer` that cannot fail. `remember` stores events in a set, so an event that happens twice is recorded once, and a key that
  * determines the whole event never repeats.
  */
-export class OnePerMonitor {
+class OnePerMonitor {
   /** By the source of the key function, which is a new closure in each call. */
   readonly #uses = new Map<string, Use>();
 

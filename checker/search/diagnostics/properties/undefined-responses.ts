@@ -7,8 +7,9 @@ import { isCollection } from 'immutable';
 import { mapValues } from '../../../language/collections.ts';
 import { ignoringErrors } from '../../../language/errors.ts';
 import type { Finding } from '../../../language/findings/finding.ts';
-import type { HistoryVariable, ModelInstance } from '../../../language/model/instance.ts';
+import type { HistoryVariable } from '../../../language/model/instance.ts';
 import type { ProcessStep } from '../../../language/property/property.ts';
+import type { Configuration } from '../../../language/spec/configuration.ts';
 import { canonicalKey, isPlain } from '../../../language/values/canonical-key.ts';
 import { formatModelValue } from '../../../language/values/format.ts';
 import { ProcessId } from '../../../language/values/process-id.ts';
@@ -16,6 +17,7 @@ import { isRising } from '../../../language/values/rising.ts';
 import { toStateValue } from '../../../language/values/state-value.ts';
 import { asWrapperOf } from '../../../language/values/wrappers.ts';
 import { checkDeadline } from '../../limits/deadline.ts';
+import type { FinishedSearch, SearchObserver } from '../detector.ts';
 import { childrenOf, withOneLeafReplaced } from './leaves.ts';
 
 const UNDEFINED_KEY = canonicalKey(undefined);
@@ -23,21 +25,25 @@ const UNDEFINED_KEY = canonicalKey(undefined);
 /** Takes the place of an undefined, to show whether `answered` returns that part of the state. */
 const MARKER = '~ response';
 
-export class UndefinedResponses {
-  /** Undefined unless the model records calls. */
-  readonly #history: HistoryVariable | undefined;
+/** Returns undefined unless the model records calls. */
+export const watchResponses = ({
+  model: { history },
+}: Configuration): SearchObserver | undefined =>
+  history?.isBuiltIn ? new UndefinedResponses(history) : undefined;
+
+class UndefinedResponses implements SearchObserver {
+  readonly #history: HistoryVariable;
   /** The steps that neither complete nor invoke a call, and lead to a state that contains undefined. */
   readonly #steps = new Map<string, ProcessStep>();
   /** The states that contain undefined, and that a client leaves other than by a crash. */
   readonly #left = new Map<string, unknown>();
 
-  constructor({ history }: ModelInstance) {
-    this.#history = history?.isBuiltIn ? history : undefined;
+  constructor(history: HistoryVariable) {
+    this.#history = history;
   }
 
-  /** The same model with the steps of its clients observed. */
-  instrument(model: ModelInstance): ModelInstance {
-    if (this.#history === undefined) return model;
+  /** Observes the steps of the clients. */
+  instrument({ model, ...rest }: Configuration): Configuration {
     const observers = mapValues(
       this.#history.observers,
       (observe, role) =>
@@ -48,7 +54,7 @@ export class UndefinedResponses {
           return event;
         }),
     );
-    return { ...model, history: { ...this.#history, observers } };
+    return { ...rest, model: { ...model, history: { ...this.#history, observers } } };
   }
 
   #record(step: ProcessStep, event: unknown): void {
@@ -61,9 +67,9 @@ export class UndefinedResponses {
   /**
    * A client may also keep undefined in a field while it waits, which gets only a note. A warning needs evidence that it has finished: a
    * message caused the step, `answered` singles that step out, and the client never takes another.
-   * @param hasAllSteps false if the search, which must be complete, was resumed
+   * A resumed search cannot tell, because it has not seen all steps.
    */
-  findings(hasAllSteps: boolean): readonly Finding[] {
+  conclude({ restored }: FinishedSearch): readonly Finding[] {
     const suspects = [...this.#steps.values()].filter((step) => this.#returnsUndefinedField(step));
     if (suspects[0] === undefined) return [];
     const left = new Set(Array.from(this.#left.values(), keyWithoutIds));
@@ -73,7 +79,7 @@ export class UndefinedResponses {
       (step) =>
         step.kind === 'deliver' && !left.has(keyWithoutIds(step.after)) && isSingledOut(step),
     );
-    return [hasAllSteps && finished ? callLeftPending(finished) : undefinedResponse(suspects[0])];
+    return [!restored && finished ? callLeftPending(finished) : undefinedResponse(suspects[0])];
   }
 
   /** Whether `answered` would look for a response even if the client stayed in this state. */
@@ -90,7 +96,7 @@ export class UndefinedResponses {
 
   /** The user's functions may throw, because the step need not be a real one. */
   #responseOf({ role, before, after, self, kind }: ProcessStep): unknown {
-    const observe = this.#history?.observers[role];
+    const observe = this.#history.observers[role];
     return ignoringErrors(() => Object(observe?.(before, toStateValue(after), self, kind)).answer);
   }
 }
