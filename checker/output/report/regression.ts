@@ -159,7 +159,7 @@ function counterexampleCells({ report, files }: Regression): readonly string[] {
   return [stepsText(path, report.result).padStart(8), ...writtenCell];
 }
 
-const STRICT = 'With --strict, a warning fails the check.';
+export const STRICT = 'With --strict, a warning fails the check.';
 
 /** The problems of a check that has not passed, one sentence each. */
 export function problemsOf(regression: Regression): readonly string[] {

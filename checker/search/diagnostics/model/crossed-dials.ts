@@ -33,8 +33,8 @@ export function watchDials(configuration: Configuration): SearchObserver | undef
     dials.has(pair) && dials.has(pair.split('\n').reverse().join('\n'));
   /** @param sender the sender of the message that the function handles, to which it only replies */
   function record(role: string, outcome: unknown, sender: unknown): void {
-    for (const step of toAlternatives(outcome))
-      for (const output of step instanceof Step ? step.sends : []) {
+    for (const step of toAlternatives(outcome).filter((one) => one instanceof Step))
+      for (const output of step.sends) {
         const pair = `${role}\n${output.to?.role}`;
         if (isClose(output)) closes.add(pair);
         else if (output.to !== sender) dials.add(pair);

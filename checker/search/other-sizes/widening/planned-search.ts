@@ -1,5 +1,6 @@
 /** Runs one search that `check --for` has planned, and summarises the result. */
 
+import type { Configuration } from '../../../language/spec/configuration.ts';
 import { faultNamesOf } from '../../../language/spec/faults.ts';
 import type { CheckResult, SearchOptions } from '../../engine/result.ts';
 import { runTrial, type SearchContext, type SearchSettings } from '../trial.ts';
@@ -16,6 +17,7 @@ export interface PlannedOutcome {
   readonly summary: ExhaustiveSummary;
   /** Undefined if the settings were rejected, or the search ended without a result. */
   readonly result?: CheckResult;
+  readonly configuration?: Configuration;
   /** The reason why the model cannot be checked with these settings, although it can be built. */
   readonly error?: string | undefined;
 }
@@ -41,11 +43,11 @@ export async function runPlannedSearch(
   const empty = { parameters, states: 0, seconds: 0, cuts: {} };
   if (trial.end === 'refused') return { summary: { ...empty, end: 'refused' }, error: trial.error };
   if (trial.end === 'cut') return { summary: { ...empty, seconds, end: 'cut' } };
-  const { result } = trial;
+  const { result, configuration } = trial;
   const summary = { ...summariseSearch(result), parameters };
   // A search that ran out of memory would gain nothing from another attempt with the same time.
   const reachedLimit = isUnfinished(summary) && result.stopped !== 'interrupted';
-  return { summary: reachedLimit ? { ...summary, seconds } : summary, result };
+  return { summary: reachedLimit ? { ...summary, seconds } : summary, result, configuration };
 }
 
 /** The parts of a result on which the choice of later searches depends. */
@@ -55,6 +57,7 @@ export const summariseSearch = (result: CheckResult): ExhaustiveSummary => ({
   ...faultNamesOf(result),
   end: endOf(result),
   ...(result.blocked && { blocked: result.blocked }),
+  ...(result.hasOverflowed && { hasOverflowed: true }),
   states: result.states,
   seconds: result.seconds,
   cuts: Object.fromEntries(result.limits.map(({ name, cut }) => [name, cut])),

@@ -1,8 +1,9 @@
 /** Chooses the configurations in which `check --for` runs guided search: unfinished scopes, or scopes with raised bounds. */
 
-import { filterEntries } from '../../../language/collections.ts';
+import { filterEntries, minBy } from '../../../language/collections.ts';
 import type { ParameterValues } from '../../../language/model/parameters.ts';
 import { type FaultNames, isFaultSetting } from '../../../language/spec/faults.ts';
+import type { Selection } from '../../../language/spec/selection.ts';
 import { type IntegerSetting, increment } from '../settings.ts';
 import type { SearchSettings } from '../trial.ts';
 import { parametersKey } from './summaries.ts';
@@ -113,4 +114,20 @@ function orderByDiversity(
     ordered.push(...rest.splice(novelty.indexOf(Math.max(...novelty)), 1));
   }
   return ordered;
+}
+
+/** Expresses parameter values as the most similar scope, plus the settings that differ from it. */
+export function fromNearestScope(
+  scopes: readonly (Selection & SearchSettings)[],
+  parameters: ParameterValues,
+): Partial<Selection> {
+  const all = scopes.map(
+    ({ variant, scope, set, selectedProperties, parameters: scopeValues }) => ({
+      selectedProperties,
+      variant,
+      scope,
+      set: { ...set, ...changedParameters(scopeValues, parameters) },
+    }),
+  );
+  return minBy(all, ({ set }) => Object.keys(set).length) ?? { set: parameters };
 }

@@ -30,7 +30,7 @@ interface Plans {
   readonly exhaustive: ExhaustiveSearches & { readonly searched: ExhaustiveSummary[] };
   readonly guided: GuidedPlan;
   /** Called after each search. */
-  onResult(): void;
+  onResult(outcome: PlannedOutcome): void;
 }
 
 /** The share of the time that guided search gets, as long as both kinds of search have work. */
@@ -143,12 +143,12 @@ export class SearchScheduler {
    * Records the end of a search, unless it was abandoned.
    * @param record returns the result to report, which for a round includes the earlier rounds
    */
-  #finish({ error }: PlannedOutcome, seed: number, record: () => CheckResult | undefined): void {
+  #finish(outcome: PlannedOutcome, seed: number, record: () => CheckResult | undefined): void {
     if (this.#hasExpectedViolation || this.#done.signal.aborted) return;
     const result = record();
-    if (error !== undefined) this.errors.add(error);
+    if (outcome.error !== undefined) this.errors.add(outcome.error);
     if (result?.outcome === 'violated' && (!this.violation || violates(result, this.#expected)))
       this.violation = { result, seed };
-    this.#plans.onResult();
+    this.#plans.onResult(outcome);
   }
 }

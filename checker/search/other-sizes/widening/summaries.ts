@@ -19,6 +19,8 @@ export interface ExhaustiveSummary extends FaultNames {
   readonly cuts: Readonly<Record<string, number>>;
   /** Present if the search is complete, but verifies nothing about its size. */
   readonly blocked?: Blocking | undefined;
+  /** Present if an unlimited budget has dropped messages that a finite one keeps. */
+  readonly hasOverflowed?: true;
 }
 
 export const parametersKey = (parameters: ParameterValues): string => JSON.stringify(parameters);

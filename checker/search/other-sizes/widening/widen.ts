@@ -7,6 +7,7 @@ import { sumOf } from '../../../language/collections.ts';
 import type { ParameterValues } from '../../../language/model/parameters.ts';
 import type { Configuration } from '../../../language/spec/configuration.ts';
 import { expectedViolation } from '../../../language/spec/select-properties.ts';
+import { uniqueBy } from '../../../language/values/sort-by-key.ts';
 import { accepts } from '../../check.ts';
 import { violates } from '../../combined-result.ts';
 import { isSymbolic } from '../../engine/kind-traits.ts';
@@ -15,12 +16,14 @@ import { settingsToWiden } from '../settings.ts';
 import { type SearchContext, satisfiesAssumption, tryConfigure } from '../trial.ts';
 import type { ExhaustiveSearches } from './exhaustive-plan.ts';
 import { GuidedPlan, type GuidedProgress } from './guided-plan.ts';
+import type { PlannedOutcome } from './planned-search.ts';
 import { runPlannedSearch, summariseSearch } from './planned-search.ts';
 import { type RankedSettings, rankLarger, rankUnfinished } from './ranked-settings.ts';
 import type { SavedSearches } from './saved-searches.ts';
 import { SearchScheduler, type TimeBudget } from './scheduler.ts';
 import { shrinkViolation } from './shrink.ts';
 import { isSubsumed } from './summaries.ts';
+import { type WideningWarning, warningKey, warningsOfSearch } from './warnings.ts';
 
 /** The outcome of the exhaustive search of the declared scopes. */
 export interface ScopeProgress {
@@ -40,6 +43,8 @@ export interface WideningResult {
   readonly guided: readonly (RankedSettings & GuidedProgress)[];
   /** The reasons why the model cannot be checked with some settings. */
   readonly errors: readonly string[];
+  /** The distinct warnings of these searches, including the resumed ones. */
+  readonly warnings: readonly WideningWarning[];
   readonly seconds: number;
   /** The numbers of exhaustive searches and of guided rounds that earlier runs saved with `--keep`. */
   readonly resumed: { readonly searches: number; readonly rounds: number };
@@ -80,7 +85,12 @@ export async function widen(
   const rounds = sumOf(guided.searched, (progress) => progress.rounds);
   const resumed = { searches: exhaustive.searched.length, rounds };
   const expected = expectedViolation(spec, variant, selectedProperties);
-  const onResult = () => saved?.save(exhaustive.searched, guided.progress);
+  let warnings = saved?.warnings ?? [];
+  const onResult = (outcome: PlannedOutcome) => {
+    const found = warningsOfSearch(outcome, [...scopes.complete, ...scopes.unfinished]);
+    warnings = uniqueBy([...warnings, ...found], ({ diagnostic }) => warningKey(diagnostic));
+    saved?.save(exhaustive.searched, guided.progress, warnings);
+  };
   const plans = { exhaustive, guided, onResult };
   const scheduler = new SearchScheduler(context, plans, budget, expected);
   await scheduler.run();
@@ -90,6 +100,7 @@ export async function widen(
     exhaustive,
     guided: guided.searched,
     errors: [...scheduler.errors],
+    warnings,
     seconds: total - budget.secondsLeft(),
     resumed,
     isOutdated: saved?.isOutdated ?? false,
@@ -102,7 +113,7 @@ export async function widen(
   const violated = await shrinkViolation(context, result, exhaustive, property);
   const others = exhaustive.searched.filter(({ end }) => end !== 'violated');
   if (violated.strategy === 'bfs')
-    saved?.save([...others, summariseSearch(violated)], guided.progress);
+    saved?.save([...others, summariseSearch(violated)], guided.progress, warnings);
   if (context.mutation === undefined) return { ...common, violated };
   const repetition = { parameters: violated.parameters, seconds: 2 * violated.seconds + 10 };
   const original = await runPlannedSearch({ ...context, mutation: undefined }, repetition);

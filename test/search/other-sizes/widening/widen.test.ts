@@ -253,17 +253,17 @@ test('the round that found a violation goes first in later runs, until it finds 
   expect(await firstOf({ program: 'fixed' })).toBeUndefined();
 });
 
-test.each([1, 2])('a file in format %d starts from scratch, and says so', async (format) => {
+test.each([1, 2, 3])('a file in format %d starts from scratch, and says so', async (format) => {
   const files = new Map<string, string>();
   const outcome: Setup['outcome'] = ({ strategy, parameters }) =>
     strategy === 'bfs' && parameters['servers'] === 4 && { outcome: 'holds', complete: true };
   await spend(100, { files, outcome });
-  const { guided, inputs: _, ...content } = JSON.parse(files.get('kept.json') ?? '');
+  const { guided, inputs: _, warnings: __, ...content } = JSON.parse(files.get('kept.json') ?? '');
   const old = { ...content, format: `holds-searches/${format}`, ...(format > 1 && { guided }) };
   files.set('kept.json', JSON.stringify(old));
   const second = await spend(100, { files, outcome });
   expect(second).toMatchObject({ isOutdated: true, resumed: { searches: 0, rounds: 0 } });
-  expect(JSON.parse(files.get('kept.json') ?? '').format).toBe('holds-searches/3');
+  expect(JSON.parse(files.get('kept.json') ?? '').format).toBe('holds-searches/4');
 });
 
 /** Simulates the search of a scope within a budget of 100 seconds. It finishes when its frontier is empty. */
