@@ -15,7 +15,7 @@ import { type CheckReport, failureToShow, isFailed } from '../output/report/outc
 import { accepts, chooseSearch } from '../search/check.ts';
 import { combineProperties, violates } from '../search/combined-result.ts';
 import { isSymbolic } from '../search/engine/kind-traits.ts';
-import type { SearchLimits, Stop } from '../search/engine/result.ts';
+import type { CheckResult, SearchLimits, Stop } from '../search/engine/result.ts';
 import { Deadline } from '../search/limits/deadline.ts';
 import { runAttributed } from '../search/limits/running-call.ts';
 import { limitsAfter } from '../search/limits/stopwatch.ts';
@@ -106,14 +106,18 @@ async function findViolation(
   return { status, report, scope, trace: report.traceOf(failure) };
 }
 
+export const isExhaustive = (result: CheckResult, scopeCount: number): boolean =>
+  (result.scopes ?? [result]).filter(({ complete }) => complete).length === scopeCount;
+
 /** The combined result describes only one scope if another property is violated, so this reads those of all scopes. */
 function statusOf({ result, violates }: CheckReport, scopeCount: number): VariantRun['status'] {
   const results = result.scopes ?? [result];
   const property = combineProperties(results).find(({ name }) => name === violates);
   if (property !== undefined && isFailed(property)) return 'caught';
   if (property?.status === 'reached') return 'missed';
-  const isExhaustive = results.filter(({ complete }) => complete).length === scopeCount;
-  return isExhaustive && property?.status !== 'undecided' ? 'missed' : 'undecided';
+  return isExhaustive(result, scopeCount) && property?.status !== 'undecided'
+    ? 'missed'
+    : 'undecided';
 }
 
 /**

@@ -10,16 +10,16 @@ import { checkCommand } from '../../output/report/check-command.ts';
 import type { VariantCheck } from '../../output/report/details.ts';
 
 export function variantFindings(spec: Spec, variant: VariantCheck): readonly Finding[] {
-  if (variant.status === 'missed') return [notCaught(spec, variant)];
+  if (variant.status === 'missed' || variant.isUndecidable) return [notCaught(spec, variant)];
   if (variant.failsAnyway) return [failsAnyway(spec, variant)];
   return variant.largerSettings ? [beyondScopes(variant)] : [];
 }
 
-const notCaught = (spec: Spec, { name, violates }: VariantCheck): Finding => ({
+const notCaught = (spec: Spec, { name, violates, status }: VariantCheck): Finding => ({
   code: 'variant-not-caught',
   subject: name,
   property: violates,
-  seen: `The variant ${name} must violate "${violates}", but within these bounds it does not.${deepScopesOf(spec).length > 0 ? ' Deep scopes do not count.' : ''}`,
+  seen: `The variant ${name} must violate "${violates}", but within these bounds ${status === 'missed' ? 'it does not' : 'a complete search leaves that undecided'}.${deepScopesOf(spec).length > 0 ? ' Deep scopes do not count.' : ''}`,
   why: 'The spec misses this planted bug, so the property or the bounds may be too weak.',
   remedy: `Check the property, the bounds, the faults and the network, then run: ${checkCommand(spec, { variant: name })}`,
 });
