@@ -5,6 +5,7 @@
 
 import { List, Map, Record, type RecordOf } from 'immutable';
 import { ModelError } from '../errors.ts';
+import { formatModelValue } from '../values/format.ts';
 import type { ProcessId } from '../values/process-id.ts';
 import { isSame } from './equality.ts';
 import type { Call, TimedCall } from './sequential-object.ts';
@@ -57,6 +58,9 @@ export interface CallEvent {
   readonly call?: unknown;
 }
 
+/** A client has invoked a call while another was pending. */
+export class OverlappingCalls extends ModelError {}
+
 /**
  * Validates an event against the client's pending call, and returns its effect. Returns undefined if the call stays pending through a
  * crash, because the client keeps it in its durable state.
@@ -71,8 +75,8 @@ export function resolveEvent(event: CallEvent, pending: unknown): CallEvent | un
     );
   }
   if (ends === null)
-    throw new ModelError(
-      `${client} invokes a call while another is pending, but a client can have only one at a time. Check the \`answered\` function. It must return null for a missing value, because undefined means no response.`,
+    throw new OverlappingCalls(
+      `${client} invokes ${formatModelValue(call)} while ${formatModelValue(pending)} is pending, but a client can have only one call at a time. If the response has arrived, \`answered\` must return it, with null for a missing value. If the client has stopped waiting, see "A client that gives up on a call" in docs/how-to/recipes-for-protocols.md.`,
     );
   return ends === 'abandoned' && call !== undefined && isSame(pending, call) ? undefined : event;
 }

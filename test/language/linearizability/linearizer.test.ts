@@ -225,7 +225,7 @@ test.each([
       { ends: null, call: { kind: 'read' } },
       { ends: null, call: { kind: 'read' } },
     ],
-    /invokes a call while another is pending/,
+    /invokes .*read.* while .*read.* is pending/,
   ],
 ])(
   'calls of a client that overlap, or complete without an invocation, are rejected',
