@@ -151,7 +151,7 @@ export function afterCrash(local: unknown, initial: unknown, durable: Durable<un
 const hasFields = (local: unknown): local is object =>
   Record.isRecord(local) || (typeof local === 'object' && local !== null && !isImmutable(local));
 
-const hasField = (local: unknown, field: string): boolean =>
+export const hasField = (local: unknown, field: string): boolean =>
   Record.isRecord(local) ? local.has(field) : Object.hasOwn(Object(local), field);
 
 export const fieldOf = (local: unknown, field: string): unknown => fieldsOf(local)[field];
