@@ -70,7 +70,7 @@ const pinging: Mistake = {
   on: { ping: () => false },
 };
 
-/** As many traitors as nodes, which vote for either value. */
+/** As many traitors as nodes, and the nodes vote for either value. */
 function voting(size: number, on: NonNullable<Mistake['on']>, comparesVotes: boolean): Spec {
   const vote = (me: Local) =>
     me.count === 0 &&
@@ -81,7 +81,7 @@ function voting(size: number, on: NonNullable<Mistake['on']>, comparesVotes: boo
       node: { count: nodes, role: role<Local>({ ...correct, actions: { vote }, on }) },
       adversary: adversary<Message>({
         traitors: nodes,
-        invents: () => [PING],
+        invents: () => [],
         certificates: {
           votes: {
             of: 'vote',
@@ -218,7 +218,7 @@ export const LATE_MISTAKES = {
     });
     return spec(model, { ...common, properties: [linearizable('it is a register', model)] });
   },
-  'certificate-without-same': (size) => voting(size, { ping: () => false }, true),
+  'certificate-without-same': (size) => voting(size, { ping: (me) => step(counted(me)) }, true),
   'traitors-count-once': (size) =>
     voting(size, { ping: (me, { from }) => step({ ...me, voters: me.voters.add(from) }) }, false),
 } satisfies { [Code in FindingCode]?: (size: number) => Spec };

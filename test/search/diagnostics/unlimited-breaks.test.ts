@@ -96,8 +96,8 @@ test.each([
     const disk = { folder: mkdtempSync(join(tmpdir(), 'breaks-')), interval: 0 };
     onTestFinished(() => rmSync(disk.folder, { recursive: true }));
     for (const options of [{ engine: 'reference' } as const, { disk }, { disk }]) {
-      const { findings = [] } = await searchSpec(puts, options);
-      expect(findings.some(({ code }) => code === CODE)).toBe(warns);
+      const { hasOverflowed = false } = await searchSpec(puts, options);
+      expect(hasOverflowed).toBe(warns);
     }
   },
 );
