@@ -86,7 +86,7 @@ function voting(size: number, on: NonNullable<Mistake['on']>, comparesVotes: boo
           votes: {
             of: 'vote',
             quorum: nodes + 1,
-            justifies: (...votes) => (comparesVotes && votes[2]?.value === 0 ? [] : [PING]),
+            justifies: (...votes) => (comparesVotes && votes[2]?.value === 2 ? [] : [PING]),
           },
         },
       }),

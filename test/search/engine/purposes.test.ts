@@ -134,7 +134,9 @@ describe('the work of a search follows its purpose', () => {
     const impure = stateMachine(2, () => void calls.count++);
     const warns = ({ findings = [] }: CheckResult) =>
       findings.some(({ code }) => code === 'hidden-state');
-    expect(await purposesWith(impure, warns)).toBe('plain check, verdict, variant, partial round');
+    expect(await purposesWith(impure, warns)).toBe(
+      'plain check, verdict, variant, widening, partial round, folding',
+    );
   });
 });
 
