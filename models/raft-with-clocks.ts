@@ -5,6 +5,7 @@
  *
  * Simplified:
  * - Random timeouts. In the paper they make servers wait for different times; here each server has a fixed, different one.
+ *   `raft-random-timeouts` draws them.
  * - Commands. Clients send one command a term, so that logs stay short.
  */
 import { integer, type Outcome, type ProcessId, rulebook, vocabulary } from '../checker/index.ts';
@@ -51,7 +52,7 @@ const received = (
 
 const { on = {}, actions = {}, durable = [] } = server(['x']);
 
-const timedServer = role<Server>({
+export const timedServer = role<Server>({
   durable,
   initial: (context) => step(Server(), wait(Server(), context)),
   recover: (server, context) => step(server, wait(server, context)),
