@@ -13,6 +13,7 @@ import { PathReplayer } from '../../../checker/output/explorer/replayed-path.ts'
 import { traceOfPath } from '../../../checker/output/explorer/trace-of-path.ts';
 import { traceFromJson } from '../../../checker/output/render/trace-json.ts';
 import { runInMacrotask } from '../../../checker/search/limits/macrotask.ts';
+import { allStepsOf } from '../../../checker/search/trace/trace.ts';
 import { allSpecs } from '../../all-specs.ts';
 
 test('a URL preserves the whole path', () => {
@@ -44,7 +45,10 @@ test('steps can be undone and redone; another choice replaces the later steps', 
 const traces = readdirSync('counterexamples', { recursive: true, encoding: 'utf8' })
   .filter((name) => name.includes('/') && name.endsWith('.json'))
   .map((name) => traceFromJson(readFileSync(`counterexamples/${name}`, 'utf8')))
-  .filter(({ spec }, at, all) => all.findIndex((one) => one.spec === spec) === at);
+  .filter(
+    ({ spec, otherDraws }, at, all) =>
+      otherDraws || all.findIndex((one) => one.spec === spec) === at,
+  );
 
 const replayer = new PathReplayer(allSpecs);
 
@@ -63,7 +67,7 @@ test.each(traces.map((trace) => [trace.spec, trace] as const))(
       const end = replayed.nodes.at(-1)!;
       const { property, initial, loop } = trace;
       expect(traceOfPath(end, walk)).toMatchObject({ property, initial, ...(loop && { loop }) });
-      expect(replayed.nodes).toHaveLength(trace.steps.length + 1);
+      expect(replayed.nodes).toHaveLength(allStepsOf(trace).length + 1);
     }),
 );
 
