@@ -24,10 +24,13 @@ const { exports } = JSON.parse(readFileSync('package.json', 'utf8'));
 
 rmSync(TO, { recursive: true, force: true });
 // Every install in a clone builds, so types are left to `npm run typecheck`.
-for (const project of ['tsconfig.build.json', 'checker/output/explorer/page/tsconfig.build.json'])
-  execFileSync(process.execPath, [TSC, '--noCheck', '-p', project], {
-    stdio: 'inherit',
-  });
+for (const args of [
+  ['checker/output/explorer/page/tsconfig.build.json'],
+  // Editors show the comments of the declarations. Those of the modules would only enlarge the package.
+  ['tsconfig.build.json', '--emitDeclarationOnly'],
+  ['tsconfig.build.json', '--declaration', 'false', '--removeComments'],
+])
+  execFileSync(process.execPath, [TSC, '--noCheck', '-p', ...args], { stdio: 'inherit' });
 
 /** Matches JavaScript modules, the WebAssembly kernel, the explorer's style sheet, the text of `init --agents` and nested manifests. */
 const isCopied = (name) =>
