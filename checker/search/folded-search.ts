@@ -151,6 +151,8 @@ function combine(
   const impurities = first.findings?.filter(({ code }) => code === 'hidden-state') ?? [];
   return {
     ...second,
+    // The first search has covered the bounds, even if the second has ended at a violation.
+    complete: second.stopped === undefined,
     properties,
     findings: [...(second.findings ?? []), ...impurities],
     audit: first.audit,

@@ -189,6 +189,8 @@ describe('the check of that election', () => {
     expect((await checkCommand(election, '--strategy', 'dfs')).text).toContain(
       'Liveness was decided beyond the spread of term, by folding wide gaps (their widths tested by samples, not proven). Invariants hold only within the spread.',
     );
+    const narrow = ['--set', 'termSpread=1,late=1', '--property', 'it stands again'];
+    expect((await checkCommand(election, ...narrow)).text).toContain('which still pruned some steps');
     expect((await checkCommand(election, '--set', 'jump=1')).text).toContain(
       'did not help: it does not support the fault jump.',
     );
