@@ -5,7 +5,7 @@ import { FairnessCounter } from './fairness-counter.ts';
 import {
   classesOfEdge,
   type FairnessConstraints,
-  familiesRaisedBy,
+  positionsMovedBy,
   type Graph,
   isTriviallyFair,
 } from './graph.ts';
@@ -72,7 +72,7 @@ function schedulerAround(
     // The iteration also visits the outcomes that it adds.
     for (const edge of outcomes) {
       // The replay can only confirm that a gap between rising numbers may grow if the loop makes it grow.
-      if (familiesRaisedBy(graph, edge) !== 0) moves.add(edge);
+      if (positionsMovedBy(graph, edge) !== 0) moves.add(edge);
       if (!states.has(targets[edge]!)) addPath(targets[edge]!, (_, target) => states.has(target));
     }
     // A new state may enable a strongly fair class.
@@ -83,7 +83,7 @@ function schedulerAround(
       start,
       (edge) =>
         classesOfEdge(graph, fairness, edge).includes(starved) ||
-        isTriviallyFair(fairness, starved, familiesRaisedBy(graph, edge)),
+        isTriviallyFair(fairness, starved, positionsMovedBy(graph, edge)),
     );
   }
 }

@@ -5,7 +5,7 @@ import {
   classesOfEdge,
   enables,
   type FairnessConstraints,
-  familiesRaisedBy,
+  positionsMovedBy,
   type Graph,
   isTriviallyFair,
 } from './graph.ts';
@@ -39,7 +39,7 @@ export function findFairCycle(
     const { fairClass } = requirement;
     return (
       classesOfEdge(graph, fairness, edge).includes(fairClass) ||
-      isTriviallyFair(fairness, fairClass, familiesRaisedBy(graph, edge)) ||
+      isTriviallyFair(fairness, fairClass, positionsMovedBy(graph, edge)) ||
       (!fairness.strong[fairClass] &&
         !enables(graph, fairness, target, (candidate) => candidate === fairClass))
     );
