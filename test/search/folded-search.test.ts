@@ -190,7 +190,9 @@ describe('the check of that election', () => {
       'Liveness was decided beyond the spread of term, by folding wide gaps (their widths tested by samples, not proven). Invariants hold only within the spread.',
     );
     const narrow = ['--set', 'termSpread=1,late=1', '--property', 'it stands again'];
-    expect((await checkCommand(election, ...narrow)).text).toContain('which still pruned some steps');
+    expect((await checkCommand(election, ...narrow)).text).toContain(
+      'which still pruned some steps',
+    );
     expect((await checkCommand(election, '--set', 'jump=1')).text).toContain(
       'did not help: it does not support the fault jump.',
     );
@@ -198,7 +200,8 @@ describe('the check of that election', () => {
 
   test('has a trace that replays, and opens in the explorer', async () => {
     const { files, text, trace } = await savedTrace(election, 'refuses');
-    expect(text).toContain('with the latest term 1 higher, forever');
+    expect(text).toContain('with the latest term 1 higher and older ones further behind, forever');
+    expect(text).toContain('termSpread ≤ 3 (wider gaps folded)');
     expect((await run(['replay', 'trace.json'], [election], { files })).code).toBe(0);
     const path = pathOfTrace(configure(election, { variant: 'refuses' }), trace)!;
     const replayed = new PathReplayer([election]).replay(path);

@@ -5,9 +5,9 @@ import { FairnessCounter } from './fairness-counter.ts';
 import {
   classesOfEdge,
   type FairnessConstraints,
-  positionsMovedBy,
   type Graph,
   isTriviallyFair,
+  positionsMovedBy,
 } from './graph.ts';
 import { ShortestPaths } from './shortest-paths.ts';
 

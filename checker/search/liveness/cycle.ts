@@ -5,9 +5,9 @@ import {
   classesOfEdge,
   enables,
   type FairnessConstraints,
-  positionsMovedBy,
   type Graph,
   isTriviallyFair,
+  positionsMovedBy,
 } from './graph.ts';
 import { ShortestPaths } from './shortest-paths.ts';
 

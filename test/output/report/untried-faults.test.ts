@@ -154,15 +154,12 @@ test('the command for a file must suit all of its specs', async () => {
   ]);
 });
 
-test('a first crash is suggested without the reduction of rising numbers', () => {
-  const { command } = findUntriedFaults(
-    lamportMutexSpec,
-    {},
-    configureScopes(lamportMutexSpec),
-    [],
-    [],
-  );
-  expect(command).toBe(
+test('a first crash is suggested without the reduction of rising numbers, unless liveness needs it', () => {
+  const scopes = configureScopes(lamportMutexSpec);
+  const commandFor = (checked: typeof scopes) =>
+    findUntriedFaults(lamportMutexSpec, {}, checked, [], []).command;
+  expect(commandFor(scopes)).not.toContain('rising=false');
+  expect(commandFor(scopes.map((scope) => ({ ...scope, properties: [] })))).toBe(
     'npm run check lamport-mutex -- --set crash=1 --set restart=1 --set rising=false',
   );
 });
