@@ -88,7 +88,7 @@ test('what was not checked follows the traces, directly before the verdict', () 
   const untried = {
     faults: ['tornWrite', 'diskLoss'],
     inDeepScopes: ['tornWrite'],
-    forSomeProperties: [],
+    byProperty: new Map(),
     command: 'COMMAND',
     failing: { variant: 'wiped', fault: 'diskLoss' },
   };

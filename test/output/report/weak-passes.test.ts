@@ -82,13 +82,18 @@ test.each(['calm', 'any'])(
 );
 
 test('the checklist marks the properties that were not checked under any network', async () => {
-  expect((await check(misspelt)).text).toMatch(/✓ small . quiet \* .*1 property \(marked \*/);
+  expect((await check(misspelt)).text).toMatch(
+    /small .*\* . quiet .*\* Not checked with unlimited faults/,
+  );
 });
 
-test('the mark is not mentioned if the checklist only counts those properties', async () => {
-  const { properties } = misspelt;
-  const many = Array.from({ length: 30 }, (_, index) => ({ ...properties[0]!, name: `p${index}` }));
-  const { text } = await check({ ...misspelt, properties: [...many, ...properties] });
-  expect(text).toContain('1 property (not named above)');
-  expect(text).not.toContain('*');
+test('a shortened checklist starts with the labelled properties, and keeps the marked ones', async () => {
+  const safety = misspelt.properties.slice(0, 2);
+  const many = Array.from({ length: 30 }, (_, index) => ({ ...safety[0]!, name: `p${index}` }));
+  const { text } = await check({
+    ...misspelt,
+    properties: [...many, ...safety],
+    labels: { p29: 'Last' },
+  });
+  expect(text).toMatch(/field ✓ Last: p29 ✓ p0 .*\* . quiet .*✓ \d+ more properties/);
 });

@@ -59,7 +59,7 @@ test.each([
   ],
   [
     [],
-    'for some of them, also lost messages, duplicate deliveries, partitions, pauses. Not checked: crashes, restarts.',
+    '* Not checked with unlimited faults, lost messages, duplicate deliveries, partitions, pauses. Not checked: crashes, restarts.',
   ],
 ])('a fault is tried only in a scope that decides the property: %j', async (options, faults) => {
   const text = await textOf(asking, ...options);

@@ -251,11 +251,13 @@ function caseStatus(
   const [explanation] =
     result.outcome === 'inconclusive' ? explainVerdict(report) : [OTHER_VIOLATION];
   if (status === 'undecided') return ['undecided', reason ?? explanation];
-  return name === violates && result.outcome !== 'inconclusive'
-    ? [
-        'failed',
-        `The variant ${result.variant} must violate this property, but within these bounds it does not.`,
-      ]
+  if (name === violates && result.outcome !== 'inconclusive')
+    return [
+      'failed',
+      `The variant ${result.variant} must violate this property, but within these bounds it does not.`,
+    ];
+  return verdictOf(report) === 'untested'
+    ? ['undecided', 'The check is UNTESTED, so this does not count as a pass.']
     : ['passed', property.probability && 'It holds with probability 1.'];
 }
 
