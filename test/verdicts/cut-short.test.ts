@@ -86,26 +86,26 @@ const program = (name: string, predicate: string): string =>
     name,
   );
 
-test('after a signal liveness is checked, and the report says what grows: 130', async () => {
+test('after a signal liveness is checked: 130', async () => {
   const endless = program('judged', 'return x < 6;');
-  const { code, out } = await started(['counting'], endless, {}, folder, interruptAt(/begun/));
+  // With a strategy, liveness is not checked before the signal.
+  const args = ['counting', '--strategy=bfs'];
+  const { code, out } = await started(args, endless, {}, folder, interruptAt(/begun/));
   expect(code).toBe(130);
   expect(out).toContain('VIOLATED  counting');
-  expect(out).toMatch(/ x .* maximum rose repeatedly/);
-  expect(out).toContain('docs/how-to/state-space-explosion.md');
-  expect(out).toContain('Largest parts of the state');
 });
 
-test('a second signal cancels the liveness check, and the report follows: 130', async () => {
+test('a second signal cancels the liveness check, and the report says what grows: 130', async () => {
   const slow = "if (x === 0) console.log('judging'); for (let i = 0; i < 1e7; i++); return true;";
   // Two signals within half a second count as one.
   const interrupts = [interruptAt(/begun/), interruptAt(/judging/, 1000)];
   // Without the second signal this could take 1,000 seconds.
-  const args = ['counting', '--max-seconds', '10000'];
+  const args = ['counting', '--strategy=bfs', '--max-seconds', '10000'];
   const { code, out } = await started(args, program('slow', slow), {}, folder, (...said) => {
     for (const interrupt of interrupts) interrupt(...said);
   });
   expect(code).toBe(130);
   expect(out).toContain('INCONCLUSIVE  counting');
   expect(out).toMatch(/ x .* maximum rose repeatedly/);
+  expect(out).toContain('docs/how-to/state-space-explosion.md');
 });

@@ -8,6 +8,7 @@ import type { CheckResult } from '../../search/engine/result.ts';
 import { COPIES, isGrowing, MESSAGE, type StatePart } from '../../search/engine/state-parts.ts';
 import { clip, lineWidth, table, wrapAfter } from './layout.ts';
 import { count, pluralise } from './numbers.ts';
+import { isSettledByViolation } from './outcome.ts';
 
 /** The number of fields to list, and of depths whose sizes are shown. */
 const MAX_ROWS = 6;
@@ -17,7 +18,7 @@ const MAX_DEPTHS = 5;
 export function frontierLines(result: CheckResult): readonly string[] {
   const search = result.scopes?.find((scope) => scope.stopped !== undefined) ?? result;
   const { frontier, levels = [], bytesPerState, strategy, stopped } = search;
-  if (frontier === undefined) return [];
+  if (frontier === undefined || isSettledByViolation(result)) return [];
   const last = levels.slice(-MAX_DEPTHS);
   const depths = `${count(levels.length - last.length + 1)}–${count(levels.length)}`;
   // States that were found beyond the limit are not counted.
@@ -38,7 +39,7 @@ export function frontierLines(result: CheckResult): readonly string[] {
 export function stateFieldLines(result: CheckResult): readonly string[] {
   const { parts = [] } = result;
   // Growth is no concern in a search that is about to end.
-  if (isNearlyDone(result)) return [];
+  if (isNearlyDone(result) || isSettledByViolation(result)) return [];
   const hasKinds = parts.some(({ name }) => name === COPIES);
   const rows = parts
     .filter(({ name, values }) => values > 1 && !(hasKinds && name === 'network'))

@@ -18,6 +18,7 @@ export interface StatePart {
   readonly most: readonly [early: number, late: number];
   /** How often that maximum rose; 0 if it did so only at the start of the search, or if the number of processes limits it. */
   readonly rises: number;
+  readonly isCollection?: boolean;
 }
 
 /** What the fast engine has learnt about a model whose search has not finished. */
@@ -94,7 +95,8 @@ export function statePartsOf(
       all.map(({ json }) => (typeof json === 'object' ? stringifyJson(json) : json)),
     ).size;
     if (all.some(({ size, index }) => size === late && index < opening)) rises = 0;
-    const part: StatePart = { name, values, most: [early, late], rises };
+    const isCollection = all.some(({ json, size }) => size > 0 && typeof json === 'object');
+    const part: StatePart = { name, values, most: [early, late], rises, isCollection };
     return name.endsWith(KEYS) && !isGrowing(part) ? [] : part;
   });
 }

@@ -191,12 +191,12 @@ const lagging = spec(
   },
 );
 
-test('an undecided property comes with a pruned execution that replays, and with advice that decides it', async () => {
+test('an undecided property comes with a pruned execution that replays, and is decided without its fault', async () => {
   const { code, out, files } = await checked('lagging', lagging);
   expect(code).toBe(3);
   expect(out).toContain('lagging: 6 steps\n\n   1  follower  crashes\n');
   expect(out).toContain('the bound termSpread ≤ 2 prunes the next step (node: timer alarm fires)');
-  expect(out.replaceAll(/\s+/g, ' ')).toContain('leave out its faults (--set crash=0)');
+  expect(out.replaceAll(/\s+/g, ' ')).toContain("step, 'timer alarm', is fair");
   const file = 'counterexamples/lagging/pruned/the-terms-agree.json';
   expect((await run(['replay', file], [lagging], { files })).out).toContain('confirmed');
   expect((await checked('lagging --set crash=0', lagging)).out).toContain('HOLDS');
@@ -229,7 +229,7 @@ test('the pruned execution is one in which the property is still open', async ()
   );
   const { out } = await checked('walking', walking);
   expect(out).toMatch(/walking: 3 steps\n.*wait: isWaiting false → true/s);
-  expect(out.replaceAll(/\s+/g, ' ')).toContain('--set most=3');
+  expect(out.replaceAll(/\s+/g, ' ')).toContain("step, 'add', is fair");
 });
 
 test('a long error is wrapped in a terminal only', async () => {

@@ -277,7 +277,7 @@ test('an unfinished search lists the parts with the most values, and marks only 
     { name: 'server.log', values: 3, most: [1, 2], rises: 2 },
     { name: 'server.term', values: 5, most: [3, 4], rises: 4 },
   ] as const;
-  expect(stateFieldLines({ ...violated.result, parts })).toEqual([
+  expect(stateFieldLines({ ...stopped('time').result, parts })).toEqual([
     '  server.term  5 values  maximum rose repeatedly, to 4 or more',
     '  server.log   3 values',
   ]);

@@ -27,7 +27,7 @@ export function explainFairness(
       groupBy(unfairSteps, ({ strength }) => strength),
       ([strength, steps]) => `${HEADINGS[strength]}: ${steps.map(describeStep).join(', ')}.`,
     ),
-    `Fairness that the real system lacks would hide a bug: see ${manualPage('reference/api-liveness-and-fairness')}#missing-fairness.`,
+    `If the real system guarantees such a step, add it to the property's fairness. Otherwise, the violation is real. See ${manualPage('reference/api-liveness-and-fairness')}#missing-fairness.`,
   ];
 }
 

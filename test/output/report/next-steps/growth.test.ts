@@ -1,5 +1,5 @@
 import { expect, onTestFinished, test, vi } from 'vitest';
-import type { Spec } from '../../../../checker/index.ts';
+import { eventually, type Spec } from '../../../../checker/index.ts';
 import { checkConfiguration } from '../../../../checker/search/check.ts';
 import { checkCommand, run } from '../../../commands/cli/fake-io.ts';
 import { boundedTerms } from '../cases/bounded-terms.ts';
@@ -15,12 +15,12 @@ test.each<[string, Spec, number]>([
   ['used to 99 and billed to 99', meter, 100],
   ['server.term to ', boundedTerms, 100],
   ['pc[] to 5', lockSpec, 400],
-  ['writer.batch to ', optionalBatch, 300],
+  ['the size of writer.batch to ', optionalBatch, 300],
   ['jobs (number of keys) to ', jobSpec, 300],
   ['copies of one message in flight to ', election({ resends: true }, {}), 400],
   ['pending disconnect notices to ', poller({}), 100],
   ['any message.hops to ', forwarding({}), 100],
-  ['history to ', switches({}), 100],
+  ['the size of history to ', switches({}), 100],
   ['clock[] to 13', clocks({}), 100],
   ['node.epoch to 99', outbid, 100],
 ])('the report states "%s", and writes no bound', async (growth, draft, states) => {
@@ -36,6 +36,14 @@ test('an endless counter comes before network=any, which does not bound it', asy
   expect(text).toMatch(
     /growing: .*primary.version to \d+.*network=any .*does not bound .*primary.version/,
   );
+});
+
+test('growth is not mentioned once every property is violated', async () => {
+  const draft = clocks({ properties: [eventually('it ends', () => false)] });
+  const { text, code } = await checkCommand(draft, '--max-states=100');
+  expect(text).toContain('stopped at the limit');
+  expect(text).not.toMatch(/growing|frontier|Largest parts/);
+  expect(code).toBe(1);
 });
 
 test.each(['dfs', 'bfs'])('only an unfinished dfs names breadth-first search: %s', async (name) => {
