@@ -62,6 +62,7 @@ import { guaranteesOf } from '../result-files/guarantees/guarantees-of.ts';
 import { pageFiles } from '../result-files/page-files.ts';
 import {
   assertNoResultsLost,
+  hasOtherCounts,
   RESULTS,
   readResults,
   reportDamage,
@@ -102,7 +103,8 @@ export async function runRegression(
   if (request.format === 'text' && found.length > 0)
     io.out.write(fitTo(io.out, () => changeSections(found, colours)));
   const all = { ...loaded, errors };
-  const { rows, planned, width, isInterrupted } = await runChecks(specs, all, request, context);
+  const batch = await runChecks(specs, declared, all, request, context);
+  const { rows, planned, width, isInterrupted } = batch;
   const results = rows.flatMap((row) => (isCheckError(row) ? [] : [row]));
   const newResults = declared.flatMap((one) => specResultsOf(one, results));
   const summary = resultsFiles(loaded.specs, hasAllSpecs, newResults, io.files);
@@ -221,6 +223,7 @@ function withAcceptance(
 /** Runs the checks of some specs, and prints the row of each when it ends. */
 async function runChecks(
   specs: readonly Spec[],
+  declared: readonly DeclaredSpec[],
   { specs: allSpecs, errors: loadErrors }: LoadedSpecs,
   request: RegressionRequest,
   context: CommandContext,
@@ -257,7 +260,8 @@ async function runChecks(
       if (isCheckError(row)) finish(row);
       else {
         const spec = specNamed(specs, row.report.result.spec);
-        finish(await withUnexpectedViolation(compareWithSpec(row, rows), spec, rows, io.files));
+        const counted = request.update ? row : compareCounts(row, declared, io.files);
+        finish(await withUnexpectedViolation(compareWithSpec(counted, rows), spec, rows, io.files));
       }
     }
     return signal.aborted;
@@ -278,6 +282,18 @@ const suiteOfRow = (row: RegressionRow, specs: readonly Spec[]) =>
         row,
         createLocator(specNamed(specs, row.report.result.spec), row.report.result),
       );
+
+/** Marks the pass of a spec whose counts need an update. Its row is printed long before `results.json` is compared. */
+function compareCounts(
+  row: Regression,
+  declared: readonly DeclaredSpec[],
+  files: Files,
+): Regression {
+  const own = declared.find(({ spec }) => spec.name === row.report.result.spec);
+  if (own === undefined || expectationOf(row.report) !== 'passed') return row;
+  const results = collectSpecResults(own.spec, own.guarantees, null, row.report, []);
+  return { ...row, hasOtherCounts: hasOtherCounts(results, files) };
+}
 
 /** The result of a variant proves nothing if the spec itself, which was checked before, fails the same property. */
 function compareWithSpec(row: Regression, rows: readonly RegressionRow[]): Regression {

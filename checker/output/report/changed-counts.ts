@@ -40,9 +40,12 @@ export function changedCounts(
   return isAsDeclared(report) && counts.length > 0 ? [{ spec, variant, counts }] : [];
 }
 
+/** The counts that are saved for each scope. */
+export const COUNTS = ['states', 'transitions', 'depth', 'cells'] as const;
+
 function changedSizes(search: CheckResult, earlier: SpecResults | undefined): readonly Count[] {
   const before = earlier?.scopes.find(({ name }) => name === (search.scope ?? null));
-  return (['states', 'transitions', 'depth', 'cells'] as const).flatMap((field) =>
+  return COUNTS.flatMap((field) =>
     ifChanged(field === 'states' ? `${unitOf(search)}s` : field, before?.[field], search[field]),
   );
 }

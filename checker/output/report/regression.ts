@@ -47,6 +47,8 @@ export interface Regression {
   readonly command: string;
   readonly files: readonly ComparedFile[];
   readonly violation?: UnexpectedViolation;
+  /** Whether its counts make `results.json` out of date. */
+  readonly hasOtherCounts?: boolean;
 }
 
 /** A counterexample that the spec does not declare. Its files are saved, but never compared. */
@@ -116,7 +118,7 @@ export function regressionLines(row: RegressionRow, width: number, ansi: Colours
     passed: ['✓', ansi.green] as const,
     failed: ['✗', ansi.red] as const,
     undecided: ['?', ansi.yellow] as const,
-  }[rowStatus(row)];
+  }[!isCheckError(row) && row.hasOtherCounts ? 'failed' : rowStatus(row)];
   if (isCheckError(row)) {
     const name = escapeInvisible(checkName(row)).padEnd(width);
     return [`${colour(symbol)} ${name}  ${colour('not checked')}`, ...errorLines(row), ''].join(
@@ -133,6 +135,7 @@ export function regressionLines(row: RegressionRow, width: number, ansi: Colours
   ];
   const problems = [
     ...problemsOf(row),
+    ...(row.hasOtherCounts ? ['Its counts have changed, as listed below.'] : []),
     ...(rowStatus(row) === 'passed' && row.report.controlStop ? [ORIGINAL_UNVERIFIED] : []),
     ...warningsOf(result).map((warning) => `Warning: ${diagnosticText(warning)}`),
   ].flatMap((problem) => wrapAfter('    ', problem.replaceAll('\n', ' ')));

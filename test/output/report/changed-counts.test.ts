@@ -36,6 +36,7 @@ test.each([
   const outputs = [...formats, 'json'].flatMap((format) => ['--output', `${format}=${format}`]);
   const { code, out, files } = await afterEdit({ guard: 4 }, ...options, ...outputs);
   expect(code).toBe(exitCode);
+  expect(out).toMatch(exitCode === 0 ? /^✓ counter +holds/ : /^✗ counter +holds/);
   expect(out).toContain(
     "Changed counts\n  counter, scope 'long': states 9 → 5, transitions 8 → 4, depth 8 → 4\n\n",
   );
