@@ -12,8 +12,8 @@ import type { StatePath, Trace } from './trace.ts';
 /** A part of the state that a step reads, and that another actor changes at some point of the trace. */
 export interface SharedRead {
   readonly part: StatePath;
-  /** The value of the whole field before the step. */
-  readonly json: Json;
+  /** The value of the whole field before the step; undefined if the state lacks it. */
+  readonly json: Json | undefined;
   /** Whether the step changes the part too. */
   readonly isWritten: boolean;
   /** The step that has last changed the part. */
@@ -22,12 +22,36 @@ export interface SharedRead {
   readonly until: number | undefined;
 }
 
-/** The shared reads of each step. A step without an actor counts as an actor of its own. */
+/**
+ * The shared reads of each step. A step without an actor may belong to any of them, so it makes no read stale. If one of its own reads may be
+ * stale, none is marked, because the marks would point away from it.
+ */
 export function sharedReadsOf(trace: Trace, actors: Actors): readonly (readonly SharedRead[])[] {
+  const lanes = trace.steps.map(({ transition }) => actorIn(transition, actors));
+  const all = possiblyStaleReads(trace, lanes);
+  const isUncertain = all.some(
+    (reads, index) =>
+      lanes[index] === undefined && reads.some((read) => isShown(read) && read.until),
+  );
+  const isStale = ({ until }: SharedRead) =>
+    !isUncertain && until && lanes[until - 1] !== undefined;
+  return all.map((reads) =>
+    reads.map((read) => (isStale(read) ? read : { ...read, until: undefined })),
+  );
+}
+
+/** The shared reads of each step, if a step without an actor is taken by one of its own, which continues to the end of the trace. */
+function possiblyStaleReads(
+  trace: Trace,
+  actors: readonly (string | undefined)[],
+): readonly (readonly SharedRead[])[] {
   const { initial, steps } = trace;
   if (!steps.some(({ inputs }) => inputs)) return steps.map(() => []);
-  const lanes = steps.map(({ transition }, index) => actorIn(transition, actors) ?? index);
-  const lastSteps = new Map(lanes.map((lane, index) => [lane, index + 1]));
+  const lanes = actors.map((actor, index) => actor ?? index);
+  const lastSteps = new Map(actors.map((actor, index) => [actor, index + 1])).set(
+    undefined,
+    steps.length,
+  );
   const states: StateJson[] = [initial];
   const writes = new Map<string, number[]>();
   for (const [index, { changed, rewritten = [] }] of steps.entries()) {
@@ -45,10 +69,10 @@ export function sharedReadsOf(trace: Trace, actors: Actors): readonly (readonly 
       if (!all.some(isOthers)) return [];
       const [isWritten, since] = [all.includes(index + 1), all.findLast((step) => step <= index)];
       const next = outdatedBy[position] || Infinity;
-      const until = isOthers(next) && next < lastSteps.get(lanes[index]!)! ? next : undefined;
+      const until = isOthers(next) && next < lastSteps.get(actors[index])! ? next : undefined;
       return {
         part,
-        json: states[index]![part[0]] ?? null,
+        json: states[index]![part[0]],
         isWritten,
         since,
         until,
@@ -91,8 +115,8 @@ export const describeReads = (reads: readonly SharedRead[]): readonly string[] =
   });
 
 function describeRead({ part: [field, key], json, until }: SharedRead): string {
-  const value = key === undefined ? json : entriesOf(json).get(key);
-  const entry = decodeJson(json).kind === 'record' ? `${field}.${key}` : `${field}[${key}]`;
+  const value = key === undefined ? json : entriesOf(json ?? null).get(key);
+  const entry = decodeJson(json ?? null).kind === 'record' ? `${field}.${key}` : `${field}[${key}]`;
   const name = key === undefined ? field : entry;
   const text = value === undefined ? 'absent' : formatAbbreviated(value, VALUE_WIDTH);
   return `${name} is ${text}${until === undefined ? '' : ` (stale after step ${until})`}`;

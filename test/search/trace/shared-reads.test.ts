@@ -103,7 +103,9 @@ test.each<[string, (state: State) => Partial<State>, string[]]>([
   expect(readsOf(change)).toEqual(expected);
 });
 
+const owners: Readonly<Record<string, string>> = { bob: 'b' };
 const before = {
+  owners,
   rows: Map<string, { credit: number; name: string }>({
     a: { credit: 1, name: 'x' },
     b: { credit: 1, name: 'x' },
@@ -115,6 +117,7 @@ const before = {
   same: 1,
 };
 const after: typeof before = {
+  owners: { ada: 'a', bob: 'a' },
   rows: before.rows.set('a', { credit: 0, name: 'x' }),
   plain: { a: { credit: 0, name: 'x' } },
   served: Set([1, 2]),
@@ -151,6 +154,12 @@ const READS: readonly ((state: typeof before) => unknown)[] = [
   ({ items }) => items.with(1, { count: 0 }),
   ({ items }) => items.map((item) => item),
   ({ same }) => same,
+  ({ owners }) => owners['ada'] === undefined,
+  ({ owners }) => owners['eve'] === undefined,
+  ({ owners }) => 'ada' in owners,
+  ({ owners }) => 'bob' in owners,
+  ({ owners }) => Object.hasOwn(owners, 'ada'),
+  ({ owners }) => Object.hasOwn(owners, 'bob'),
 ];
 
 test.each(READS.map((read) => [String(read), read] as const))(
@@ -176,3 +185,38 @@ test.each(READS.map((read) => [String(read), read] as const))(
     );
   },
 );
+
+test.each([
+  ['no step', ['phase is preparing (stale after step 3)', 'record is false (stale after step 3)']],
+  ['decide', ['phase is preparing', 'record is false']],
+  ['readRecord', ['phase is preparing', 'record is false']],
+])('if %s lacks an actor, the reads are %j', (anonymous, expected) => {
+  const start = { at: 0, phase: 'preparing', record: false };
+  const action = (
+    name: string,
+    role: string,
+    act: (state: typeof start) => Partial<typeof start> | false,
+  ) => ({ [name]: name === anonymous ? act : forEach(processes(role, 1), act) });
+  const define = () =>
+    behaviour(start, {
+      ...action(
+        'prepare',
+        'worker',
+        ({ at, phase }) => at === 0 && phase === 'preparing' && { at: 1 },
+      ),
+      ...action('readRecord', 'recovery', ({ at, record }) => at === 1 && !record && { at: 2 }),
+      ...action(
+        'decide',
+        'leader',
+        ({ at }) => at === 2 && { at: 3, phase: 'committing', record: true },
+      ),
+      ...action('commit', 'worker', ({ at }) => at === 3 && { at: 4 }),
+      ...action('rollBack', 'recovery', ({ at }) => at === 4 && { at: 5 }),
+    });
+  const recovery = spec(system({ name: 'recovery', define }), {
+    about: 'recovery acts on an old read of the commit record',
+    properties: [invariant('atomic', ({ at }) => at < 5)],
+  });
+  const steps = displayStepsOf(findTrace(configure(recovery), 'atomic'));
+  expect(steps.flatMap(({ sharedReads }) => describeReads(sharedReads))).toEqual(expected);
+});
