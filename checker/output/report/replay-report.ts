@@ -1,19 +1,41 @@
+import type { ScheduleReplay } from '../../search/replay-schedule.ts';
 import type { ReplayMismatch, ReplayResult } from '../../search/trace/replay.ts';
 import type { Colours } from './colours.ts';
 import { wrapAfter, wrapLines } from './layout.ts';
 
-/** Formats the output of the `replay` command: a saved trace, and whether the current model still reproduces it. */
-export function replayReport(trace: string, result: ReplayResult, ansi: Colours): string {
-  const lead = result.verdict === 'differs' ? [ansi.bold(mismatchSummary(result)), ''] : [];
-  return [...lead, ...wrapLines(trace), '', ...verdictLines(result, ansi), ''].join('\n');
+/**
+ * Formats the output of the `replay` command: a saved trace, and whether the current model still reproduces it.
+ * @param command the check that searches with the settings of the trace
+ */
+export function replayReport(
+  trace: string,
+  result: ScheduleReplay,
+  command: string,
+  ansi: Colours,
+): string {
+  const lines = [...wrapLines(trace), '', ...verdictLines(result, ansi), ''];
+  if (result.verdict === 'confirmed') return lines.join('\n');
+  const advice = merelyDiffers(result) ? [`${NO_FIX} To find out, run: ${command}`, ''] : [];
+  return [ansi.bold(mismatchSummary(result)), '', ...lines, ...advice].join('\n');
 }
 
-/** What has become of a trace that the model does not confirm, in a sentence. */
-export function mismatchSummary({ location }: ReplayMismatch): string {
-  if (location === 'property' || location === 'heading')
+const NO_FIX = 'This does not show a fix.';
+
+type Mismatch = ReplayMismatch & Pick<ScheduleReplay, 'current'>;
+
+/** Whether the replay has found neither a step that is disabled nor a verdict that has changed. */
+const merelyDiffers = ({ location, isDisabled, current }: Mismatch): boolean =>
+  location === 'property' ? current !== undefined : !isDisabled;
+
+/** What has become of a trace that the model does not confirm, in one line. */
+function mismatchSummary(mismatch: Mismatch): string {
+  const { location, isDisabled } = mismatch;
+  if (isDisabled) return `The current model no longer allows this execution (step ${location}).`;
+  if (!merelyDiffers(mismatch))
     return 'The current model allows these steps, but no longer gives their verdict.';
-  const place = location === 'start' ? 'its initial state' : `step ${location}`;
-  return `The current model no longer allows this execution (${place}).`;
+  if (typeof location === 'number')
+    return `Step ${location} now gives another state or other messages. ${NO_FIX}`;
+  return `The ${location === 'start' ? 'initial state' : 'execution'} now differs from the saved one. ${NO_FIX}`;
 }
 
 function verdictLines(result: ReplayResult, ansi: Colours): readonly string[] {

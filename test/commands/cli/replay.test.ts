@@ -1,5 +1,6 @@
 import { spawnSync } from 'node:child_process';
 import { expect, onTestFinished, test, vi } from 'vitest';
+import { behaviour, forEach, integer, invariant, spec, system } from '../../../checker/index.ts';
 import { run } from './fake-io.ts';
 import { smallSpecs } from './small-specs.ts';
 
@@ -38,15 +39,25 @@ test('a counterexample with other wording replays, and is shown with the current
 });
 
 test.each([
-  ['a value', '"inside": 2', '"inside": 3', 'differs  in step 2'],
-  ['an action', '"enter"', '"leave"', 'differs  in step 1'],
-])('a counterexample with an altered %s does not replay: 1', async (_, from, to, said) => {
+  [
+    'a value',
+    '"inside": 2',
+    '"inside": 3',
+    'differs  in step 2',
+    'Step 2 now gives another state or other messages. This does not show a fix.',
+  ],
+  [
+    'an action',
+    '"enter"',
+    '"leave"',
+    'differs  in step 1',
+    'The current model no longer allows this execution (step 1).',
+  ],
+])('a counterexample with an altered %s does not replay: 1', async (_, from, to, said, summary) => {
   const { code, out } = await replayed(from, to);
   expect(code).toBe(1);
   expect(out).toContain(said);
-  expect(out.split('\n')[0]).toBe(
-    `The current model no longer allows this execution (step ${said.at(-1)}).`,
-  );
+  expect(out.split('\n')[0]).toBe(summary);
   expect(out).not.toContain('Violated');
 });
 
@@ -110,4 +121,44 @@ test.each([
   const { out, files } = await replayedWith(PATH, '--output', `${format}=${file}`);
   expect(files.has(file)).toBe(false);
   expect(out.replaceAll(/\s+/g, ' ')).toContain(advice);
+});
+
+function shop({ unused = {}, amounts = [1, 2] }) {
+  const model = system({
+    name: 'shop',
+    parameters: { stock: integer(3, { from: 1, to: 3 }) },
+    define: ({ stock }) =>
+      behaviour<{ stock: number }>(
+        { stock, ...unused },
+        {
+          buy: forEach(
+            () => amounts,
+            (state, amount) => state.stock > 0 && { stock: state.stock - amount },
+          ),
+        },
+      ),
+  });
+  return spec(model, {
+    about: 'a shop',
+    properties: [invariant('stocked', ({ stock }) => stock >= 0)],
+  });
+}
+
+async function replayedAfter(edit: Parameters<typeof shop>[0]) {
+  const { files } = await run(['check', 'shop', '--set', 'stock=1'], [shop({})]);
+  return run(['replay', 'counterexamples/shop/set/stocked.json'], [shop(edit)], { files });
+}
+
+test('a new field does not sound like a fix, and the advised check has the settings of the trace', async () => {
+  const { code, out } = await replayedAfter({ unused: { version: 0 } });
+  expect(code).toBe(1);
+  expect(out).not.toContain('no longer');
+  expect(out).toContain(
+    'This does not show a fix. To find out, run: npm run check shop -- --set stock=1\n',
+  );
+});
+
+test('a step is no longer allowed if its action is enabled only for other arguments', async () => {
+  const { out } = await replayedAfter({ amounts: [1] });
+  expect(out).toContain('no longer allows this execution (step 1)');
 });
