@@ -3,17 +3,17 @@
 import { groupBy } from '../collections.ts';
 import { areEqualJson, type Json, stringifyJson } from './canonical.ts';
 import { formatJson } from './format.ts';
-import { decodeJson, type JsonObject } from './json.ts';
+import { decodeJson, isObject, type JsonObject } from './json.ts';
 
 /** The longest `before → after` of a list element, in characters; longer ones are compared recursively. */
 const MAX_ELEMENT_LENGTH = 48;
 
-/** The longest `before → after` of whole lists, in characters. */
-const MAX_LIST_LENGTH = 24;
+/** The limits of a list that is printed whole. */
+const SHORT_LIST = { items: 4, characters: 72 };
 
 /**
- * The changes from one value to another, one short line each: `term 0 → 1`, `votes + {server-1}`,
- * `log [1] → [1, 2]`, `nextIndex server-2: 2 → 1`. Empty if the values are equal.
+ * The changes from one value to another, one short line each: `term 0 → 1`, `votes + {server-1}`, `log [1] → [2, 1]`,
+ * `nextIndex server-2: 2 → 1`. With the old value, they determine the contents of the new one. Empty if the values are equal.
  */
 export function describeChanges(before: Json, after: Json, path = ''): readonly string[] {
   if (stringifyJson(before) === stringifyJson(after)) return [];
@@ -21,25 +21,34 @@ export function describeChanges(before: Json, after: Json, path = ''): readonly 
   const current = decodeJson(after);
   if (old.kind === 'record' && current.kind === 'record')
     return diffRecords(old.fields, current.fields, path);
-  // An ordered collection may have changed only its order.
-  const orWhole = (lines: readonly string[]) =>
-    lines.length > 0 || formatJson(before) === formatJson(after)
-      ? lines
-      : [formatChange(path, before, after)];
+  if (old.kind === current.kind && membersOf(after)?.length === 0 && path !== '')
+    return [`${path} → ${formatJson(after)}`];
+  if (isReordered(before, after)) return [formatChange(path, before, after)];
   if (old.kind === 'map' && current.kind === 'map')
-    return orWhole(diffMaps(old.entries, current.entries, path));
+    return diffMaps(old.entries, current.entries, path);
   if (old.kind === 'set' && current.kind === 'set')
-    return orWhole(
-      formatMembership(
-        path,
-        without(old.items, current.items),
-        without(current.items, old.items),
-        '{}',
-      ),
-    );
-  if (old.kind === 'list' && current.kind === 'list')
+    return [
+      ...formatMembers(path, '−', without(old.items, current.items), '{}'),
+      ...formatMembers(path, '+', without(current.items, old.items), '{}'),
+    ];
+  if (old.kind === 'list' && current.kind === 'list' && !areEqualJson(old.items, current.items))
     return diffLists(old.items, current.items, path);
   return [formatChange(path, before, after)];
+}
+
+/** The items of a list or a set, or the keys of a map; undefined for other values. */
+function membersOf(json: Json): readonly Json[] | undefined {
+  const shape = decodeJson(json);
+  if (shape.kind === 'map') return shape.entries.map(([key]) => key);
+  return 'items' in shape ? shape.items : undefined;
+}
+
+/** Whether an ordered set or map has an order that removing and appending members would not give. */
+function isReordered(before: Json, after: Json): boolean {
+  if (!isObject(after) || !('#ordered-set' in after || '#ordered-map' in after)) return false;
+  const [old = [], current = []] = [before, after].map(membersOf);
+  const kept = without(old, without(old, current));
+  return !areEqualJson(kept, current.slice(0, kept.length));
 }
 
 function diffRecords(before: JsonObject, after: JsonObject, path: string): readonly string[] {
@@ -51,8 +60,10 @@ function diffRecords(before: JsonObject, after: JsonObject, path: string): reado
     // `count + 7` would read like an increment, so only a record, such as a row, or an empty value is added or removed.
     const isItem =
       ['none', 'undefined'].includes(formatJson(value)) || decodeJson(value).kind === 'record';
-    return isItem && (old === undefined) !== (current === undefined)
-      ? formatItems(childPath, old === undefined ? '+' : '−', [formatJson(value)])
+    if (isItem && (old === undefined) !== (current === undefined))
+      return formatItems(childPath, old === undefined ? '+' : '−', [formatJson(value)]);
+    return old !== undefined && current === undefined
+      ? `${childPath} ${formatJson(old)} → absent`
       : describeChanges(old ?? null, current ?? null, childPath);
   });
 }
@@ -79,14 +90,31 @@ function diffMaps(before: Entries, after: Entries, path: string): readonly strin
   ];
 }
 
-/** Short lists are printed in full. Of longer lists, only the part between the common prefix and suffix is printed. */
+/** `+` means appending. Any other change prints a short list whole, and names the positions in a long one. */
 function diffLists(
   before: readonly Json[],
   after: readonly Json[],
   path: string,
 ): readonly string[] {
-  const whole = formatChange('', before, after);
-  if (whole.length <= MAX_LIST_LENGTH) return [joinWithSpaces(path, whole)];
+  if (areEqualJson(before, after.slice(0, before.length)))
+    return formatMembers(path, '+', after.slice(before.length), '[]');
+  if (isShort(before) && isShort(after)) return [formatChange(path, before, after)];
+  if (before.length !== after.length) return describeSplice(before, after, path);
+  return before.flatMap((old, index) => {
+    const current = after[index] ?? null;
+    return areEqualJson(old, current) ? [] : diffElement(old, current, `${path}[${index}]`);
+  });
+}
+
+const isShort = (list: readonly Json[]): boolean =>
+  list.length <= SHORT_LIST.items && formatJson(list).length <= SHORT_LIST.characters;
+
+/** The change between the common prefix and suffix of two lists. Its position comes first, so that truncation spares it. */
+function describeSplice(
+  before: readonly Json[],
+  after: readonly Json[],
+  path: string,
+): readonly string[] {
   const minLength = Math.min(before.length, after.length);
   let start = 0;
   while (start < minLength && areEqualJson(before[start], after[start])) start++;
@@ -94,10 +122,10 @@ function diffLists(
   while (end < minLength - start && areEqualJson(before.at(-1 - end), after.at(-1 - end))) end++;
   const removed = before.slice(start, before.length - end);
   const added = after.slice(start, after.length - end);
-  const [old, current] = [removed[0], added[0]];
-  if (removed.length === 1 && added.length === 1 && old !== undefined && current !== undefined)
-    return diffElement(old, current, `${path}[${start}]`);
-  return formatMembership(path, removed, added, '[]');
+  const position = joinWithSpaces(path, `at index ${start}`);
+  if (added.length === 0) return formatMembers(position, 'loses', removed, '[]');
+  if (removed.length === 0) return formatMembers(position, 'gains', added, '[]');
+  return [formatChange(position, removed, added)];
 }
 
 function diffElement(before: Json, after: Json, path: string): readonly string[] {
@@ -110,18 +138,10 @@ function diffElement(before: Json, after: Json, path: string): readonly string[]
 const formatChange = (path: string, before: Json, after: Json): string =>
   joinWithSpaces(path, formatJson(before), '→', formatJson(after));
 
-/** The removed and the added items. They get the brackets of their collection, unless they are records, which cannot be read as arithmetic. */
-function formatMembership(
-  path: string,
-  removed: readonly Json[],
-  added: readonly Json[],
-  brackets: string,
-): readonly string[] {
-  const areRecords = [...removed, ...added].every((item) => decodeJson(item).kind === 'record');
-  return [
-    ...formatItems(path, '−', removed.map(formatJson), areRecords ? '' : brackets),
-    ...formatItems(path, '+', added.map(formatJson), areRecords ? '' : brackets),
-  ];
+/** Removed or added members. They get the brackets of their collection, unless they are records, which cannot be read as arithmetic. */
+function formatMembers(path: string, sign: string, members: readonly Json[], brackets: string) {
+  const areRecords = members.every((member) => decodeJson(member).kind === 'record');
+  return formatItems(path, sign, members.map(formatJson), areRecords ? '' : brackets);
 }
 
 /** The removed or added items in one line; no line if there are none. */

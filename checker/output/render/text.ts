@@ -34,6 +34,9 @@ const MAX_LINE_LENGTH = 1250;
 /** A line that ends in the first words of a field, after a comma. */
 const UNFINISHED_FIELD = /^(.*,) ([^ ,]+(?: [^ ,]+)?)$/;
 
+/** A line that ends in the beginning of the list that replaces another. */
+const UNFINISHED_LIST = /^(.*\]) (→(?: \[[^\]]*)?)$/;
+
 /**
  * Wraps a string to a maximum width, between fields where possible. Lines after the first are indented.
  * @param maxLines the rest is truncated, so a text that names several changed fields must have no limit
@@ -54,7 +57,7 @@ export function paragraph(
       line = candidate;
       continue;
     }
-    const [, finished, field] = UNFINISHED_FIELD.exec(line) ?? [];
+    const [, finished, field] = UNFINISHED_LIST.exec(line) ?? UNFINISHED_FIELD.exec(line) ?? [];
     const carried = `${INDENT}${field} ${word}`;
     const isCarried = finished !== undefined && widthOf(carried, style) <= width;
     lines.push(isCarried ? finished : line);

@@ -47,7 +47,7 @@ export const wrapItems = (
   return wrap(unbreakable.join(separator), width).map((line) => line.replaceAll('\u00a0', ' '));
 };
 
-/** Splits a string into lines. Lines that are too long are wrapped with an indent, after a record or a comma if possible. */
+/** Splits a string into lines. Lines that are too long are wrapped with an indent, between an old and a new list, or after a record or a comma, if possible. */
 export const wrapLines = (text: string): readonly string[] =>
   text
     .trimEnd()
@@ -59,7 +59,7 @@ export const wrapLines = (text: string): readonly string[] =>
       const width = lineWidth() - start.length - 2;
       const indent = ' '.repeat(start.length + 2);
       const pieces =
-        [/(?<!\}(?:,| and)) /g, /(?<!,) /g]
+        [/ (?!→ \[)/g, /(?<!\}(?:,| and)) /g, /(?<!,) /g]
           .map((noBreak) => wrap(rest.replaceAll(noBreak, '\u00a0'), width))
           .find((clauses) => maxLength(clauses) <= width) ?? wrap(rest, width);
       return pieces.map(

@@ -75,12 +75,12 @@ test('a transaction reads what others have committed, as databases do by default
                prisma.ticket.lastId 0 → 1
        4  bob  tx.seat.findUnique({ where: { id: 1 } }) → { id: 1, by: null }
        5  ann  tx.commit(), returns 'yours'
-               prisma.seat.rows[0].by none → ann, prisma.ticket.rows + {id 1, seat 1, by ann}
+               prisma.seat.rows [{id 1, by none}] → [{id 1, by ann}], prisma.ticket.rows + {id 1, seat 1, by ann}
        6  bob  tx.seat.update({ where: { id: 1 }, data: { by: 'bob' } }) → { id: 1, by: 'bob' }
        7  bob  tx.ticket.create({ data: { seat: 1, by: 'bob' } }) → { id: 2, seat: 1, by: 'bob' }
                prisma.ticket.lastId 1 → 2
        8  bob  tx.commit(), returns 'yours'
-               prisma.seat.rows[0].by ann → bob, prisma.ticket.rows + {id 2, seat 1, by bob}
+               prisma.seat.rows [{id 1, by ann}] → [{id 1, by bob}], prisma.ticket.rows + {id 2, seat 1, by bob}
 
     Violated: one ticket
       the condition is false with prisma {ticket {rows [{id 1, seat 1, by ann}, {id 2, seat 1, by bob}], lastId 2, unique []}}

@@ -1,7 +1,8 @@
-import { List, Map, OrderedSet, Record, Set, Stack } from 'immutable';
+import fc from 'fast-check';
+import { fromJS, List, Map, OrderedMap, OrderedSet, Record, Set, Stack } from 'immutable';
 import { expect, test } from 'vitest';
 import { processes } from '../../../checker/index.ts';
-import { canonicalJson } from '../../../checker/language/values/canonical.ts';
+import { canonicalJson, stringifyJson } from '../../../checker/language/values/canonical.ts';
 import { describeChanges } from '../../../checker/language/values/describe-changes.ts';
 import { formatJson } from '../../../checker/language/values/format.ts';
 
@@ -34,8 +35,8 @@ test('lists the entries that maps gained, lost and changed', () => {
 });
 
 test('writes short lists in full', () => {
-  expect(changes({ log: List([1]) }, { log: List([1, 2]) })).toBe('log [1] → [1, 2]');
-  expect(changes({ log: List([1]) }, { log: List() })).toBe('log [1] → []');
+  expect(changes({ log: List([1]) }, { log: List([2, 1]) })).toBe('log [1] → [2, 1]');
+  expect(changes({ log: List([1]) }, { log: List() })).toBe('log → []');
 });
 
 test('gives only the replaced part of long lists', () => {
@@ -44,7 +45,9 @@ test('gives only the replaced part of long lists', () => {
   expect(changes({ log }, { log: log.push(entry(4)) })).toBe(
     'log + {term 4, text "entry of term 4"}',
   );
-  expect(changes({ log }, { log: log.shift() })).toBe('log − {term 1, text "entry of term 1"}');
+  expect(changes({ log }, { log: log.shift() })).toBe(
+    'log at index 0 loses {term 1, text "entry of term 1"}',
+  );
   expect(changes({ log }, { log: log.setIn([1, 'term'], 9) })).toBe('log[1].term 2 → 9');
 });
 
@@ -55,7 +58,7 @@ test('finds changes in nested values', () => {
 });
 
 test('a field may appear or disappear', () => {
-  expect(changes({ at: 'idle' }, { since: 3 })).toBe('at idle → none\nsince none → 3');
+  expect(changes({ at: 'idle' }, { since: 3 })).toBe('at idle → absent\nsince none → 3');
 });
 
 test('null, undefined and a missing field are different', () => {
@@ -99,4 +102,89 @@ test('a second equal row of a table without a key is a change', () => {
   expect(describeChanges({ '#set': [row] }, { '#set': [row, row] }, 'jobs')).toEqual([
     'jobs + {id 7}',
   ]);
+});
+
+const FIVE = [100, 100, 100, 100, 100];
+
+test.each([
+  [[1], [1, 1], 'list + [1]'],
+  [[{ index: 1 }], [{ index: 2 }, { index: 1 }], 'list [{index 1}] → [{index 2}, {index 1}]'],
+  [FIVE, FIVE.with(1, 70).with(3, 120), 'list[1] 100 → 70\nlist[3] 100 → 120'],
+  [FIVE, [7, ...FIVE], 'list at index 0 gains [7]'],
+  [FIVE, FIVE.slice(0, 3), 'list at index 3 loses [100, 100]'],
+  [FIVE, FIVE.toSpliced(1, 2, 7), 'list at index 1 [100, 100] → [7]'],
+])('the change from %j to %j reads the same for an array and a List', (before, after, text) => {
+  expect(changes({ list: before }, { list: after })).toBe(text);
+  expect(changes({ list: List<unknown>(before) }, { list: List<unknown>(after) })).toBe(text);
+});
+
+test.each([[Set([1])], [Map({ a: 1 })]])('clearing %s leaves {}', (votes) => {
+  expect(changes({ votes }, { votes: votes.clear() })).toBe('votes → {}');
+});
+
+/** A value, and other values of its type that a step might replace it by. */
+interface Family {
+  readonly value: unknown;
+  readonly successors: readonly unknown[];
+}
+
+const SCALARS = [0, 1, '1', null, 'none', 'absent', 'a rather long piece of text'];
+
+type Entry = [key: string, item: unknown];
+
+const itemsOf = (entries: readonly Entry[]) => entries.map(([, item]) => item);
+
+/** A set cannot contain plain objects or arrays, at any depth. */
+const membersOf = (entries: readonly Entry[]) => fromJS(List(itemsOf(entries)).toJS());
+
+const CONTAINERS: readonly ((entries: readonly Entry[]) => unknown)[] = [
+  itemsOf,
+  (entries) => List(itemsOf(entries)),
+  (entries) => Set(membersOf(entries)),
+  (entries) => OrderedSet(membersOf(entries)),
+  (entries) => Map(entries),
+  (entries) => OrderedMap(entries),
+  (entries) => Object.fromEntries(entries),
+];
+
+/** The same edits at every position, since these are the successors that are easiest to confuse. */
+const editsOf = (entries: readonly Entry[], items: readonly unknown[]): readonly Entry[][] => [
+  entries.toReversed(),
+  ...items.map((item): Entry[] => [...entries, ['new', item]]),
+  ...entries.flatMap(([key], index) => [
+    entries.slice(0, index),
+    entries.toSpliced(index, 1),
+    ...items.flatMap((item) =>
+      [0, 1, 2].map((removed) => entries.toSpliced(index, removed, [removed ? key : 'new', item])),
+    ),
+  ]),
+];
+
+function families(depth: number): fc.Arbitrary<Family> {
+  if (depth === 0)
+    return fc.constantFrom(...SCALARS).map((value) => ({ value, successors: SCALARS }));
+  const pattern = fc.array(fc.nat(1), { maxLength: 6 });
+  const picks = fc.array(fc.nat(), { minLength: 3, maxLength: 3 });
+  return fc
+    .tuple(families(depth - 1), fc.constantFrom(...CONTAINERS), pattern, picks)
+    .map(([{ value, successors }, build, indices, numbers]) => {
+      const items = [value, ...numbers.map((number) => successors[number % successors.length])];
+      const entries = indices.map((index, position): Entry => [`k${position}`, items[index]]);
+      return { value: build(entries), successors: editsOf(entries, items).map(build) };
+    });
+}
+
+test.each([
+  [1, 100],
+  [2, 40],
+  [3, 8],
+])('different successors of a value of depth %i never print the same changes', (depth, numRuns) => {
+  const property = fc.property(families(depth), ({ value, successors }) => {
+    const ambiguous = List([value, ...successors])
+      .groupBy((field) => changes({ field: value }, { field }).replaceAll('\n', ', '))
+      .map((group) => group.map((one) => stringifyJson(canonicalJson(one))).toSet())
+      .filter(({ size }) => size > 1);
+    expect(ambiguous.toJS()).toEqual({});
+  });
+  fc.assert(property, { numRuns });
 });

@@ -111,7 +111,7 @@ test('a step that changes a phase also shows the fields that it clears', async (
   expect(traceToText(await traceOf(forgetful))).toContain(
     'rest: phase busy → idle, votedFor candidate-1 → none',
   );
-  expect(traceToText(await traceOf(drain))).toContain('drain: mode open → draining, seen − {7}');
+  expect(traceToText(await traceOf(drain))).toContain('drain: mode open → draining, seen → {}');
 });
 
 test('a change to the entry of another actor makes no read stale', async () => {

@@ -9,7 +9,7 @@ const trace = traceFromJson(
 );
 
 test('the diagram, its storyboard and the graph give a thick border to the same step', () => {
-  const inGraph = traceToDot(trace).match(/(?<=step)\d+(?= .*class="cause")/g);
+  const inGraph = traceToDot(trace).match(/(?<=step)\d+(?= .*class="key cause")/g);
   const thick = traceToDiagram(trace).boxes.filter(({ style }) => style?.thickness === 3);
   expect(inGraph).toHaveLength(1);
   const frame = trace.frames!.findIndex(({ step }) => step === Number(inGraph)) + 1;

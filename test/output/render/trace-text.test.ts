@@ -26,7 +26,7 @@ test('a field that is cleared with a change of phase is shown, whether or not th
   const before = { mode: 'empty', keys: [1], votes: [2] };
   const after = { mode: 'following', keys: [], votes: [] };
   expect(textOfChange(before, after, ['node.keys'])).toContain(
-    'load: mode empty → following, keys [1] → [], votes [2] → []\n',
+    'load: mode empty → following, keys → [], votes → []\n',
   );
 });
 
@@ -41,13 +41,13 @@ test('a trace of a protocol', () => {
 
        1  client-1  ask: at idle → waiting
        2  server    the network duplicates acquire from client-1
-       3  server    receives acquire from client-1 (step 1): queue [] → [client-1], token 0 → 1
+       3  server    receives acquire from client-1 (step 1): queue + [client-1], token 0 → 1
                     granted → client-1: has not arrived
-       4  server    crashes: queue [client-1] → []
+       4  server    crashes: queue → []
        5  server    is down and misses acquire from client-1 (copy, step 2)
        6  client-2  ask: at idle → waiting
        7  server    restarts
-       8  server    receives acquire from client-2 (step 6): queue [] → [client-2], token 1 → 2
+       8  server    receives acquire from client-2 (step 6): queue + [client-2], token 1 → 2
        9  client-2  the network loses granted {token 2} from server
 
     Violated: two clients are never inside at once
@@ -95,8 +95,6 @@ test('a counterexample of up to 25 steps fits on a screen of 100 columns and 50 
     'paxos-refines-consensus ignores-the-accepted-value',
     'raft no-previous-entry-check',
     'raft-one-server counts-who-is-no-member',
-    'raft-snapshots discards-a-matching-suffix',
-    'raft-snapshots installs-a-stale-snapshot',
   ]);
   expect(traces.length).toBeGreaterThan(100);
 });

@@ -27,15 +27,14 @@ test('the terminal names the fence that never arrives', () => {
        3  writer     receives added from bookie-2: acks + {bookie-2}
        4  bookie-2   receives fence from recoverer (in flight from the start): isFenced false → true
        5  recoverer  receives fenced from bookie-1 (step 1): replies + {bookie-1}
-       6  recoverer  receives fenced from bookie-2 (step 4)
-                     phase fencing → reading, replies − {bookie-1}
+       6  recoverer  receives fenced from bookie-2 (step 4): phase fencing → reading, replies → {}
        7  bookie-1   receives read from recoverer
        8  bookie-3   receives read from recoverer (step 6): ✗ readFences returns false instead of true
        9  bookie-3   receives add from writer (in flight from the start): hasEntry false → true
       10  writer     receives added from bookie-3: acks + {bookie-3}
       11  recoverer  receives missing from bookie-1 (step 7): replies + {bookie-1}
       12  recoverer  receives missing from bookie-3 (step 8)
-                     phase reading → "closed empty", replies − {bookie-1}
+                     phase reading → "closed empty", replies → {}
        …  bookie-3   fence from recoverer (sent at the start) has not arrived
        …  bookie-1   add from writer (sent at the start) has not arrived
     "

@@ -58,10 +58,11 @@ test('the report has the line, the fields that differ, and the steps that led th
 
        1  client-1  ask: idle → waiting
        2  client-2  ask: idle → waiting
-       3  server    receives acquire from client-2: [] → [client-2]
+       3  server    receives acquire from client-2: + [client-2]
        4  server    receives acquire from client-1 (step 1): + [client-1]
        5  client-2  leave: inside → done
-       6  server    receives release from client-2: − [client-2]; granted → client-1: has not arrived
+       6  server    receives release from client-2: [client-2, client-1] → [client-1]
+                    granted → client-1: has not arrived
 
     Violated: the log is a run of the model
       line 7:

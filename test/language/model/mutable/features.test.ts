@@ -145,7 +145,7 @@ describe('a mutable role works with', () => {
   test('traces and diagrams, which show no hidden fields', async () => {
     const { out, files } = await run(['check', 'lock', '--variant', 'generous'], [safety]);
     const diagram = files.get('counterexamples/lock/generous.svg');
-    expect(out).toContain('grants [] → [{to client-1}]');
+    expect(out).toContain('grants + {to client-1}');
     expect(diagram).toContain('isHolding');
     expect(out + diagram).not.toContain('~');
     const replayed = await run(['replay', 'counterexamples/lock/generous.json'], [lock().safety], {

@@ -18,13 +18,13 @@ test('a message that is lost, one that is copied, and a crash', () => {
       Note over p1: 1. ask<br/>at idle → waiting
       p1-->>p0: 2. duplicated: acquire
       p1->>p0: 3. acquire
-      Note over p0: queue [] → [client-1]<br/>token 0 → 1
-      Note over p0: 4. crashes<br/>queue [client-1] → []
+      Note over p0: queue + [client-1]<br/>token 0 → 1
+      Note over p0: 4. crashes<br/>queue → []
       p1-xp0: 5. missed: acquire
       Note over p2: 6. ask<br/>at idle → waiting
       Note over p0: 7. restarts
       p2->>p0: 8. acquire
-      Note over p0: queue [] → [client-2]<br/>token 1 → 2
+      Note over p0: queue + [client-2]<br/>token 1 → 2
       p0--xp2: 9. lost: granted {token 2}
       Note over p0,p2: Violated: two clients are never inside at once<br/>it is not said why
     "

@@ -33,9 +33,9 @@ test('every fault', () => {
     client-1 {"client-1":1}
     2. the network duplicates acquire
     network {"client-1":1,"network":1}
-    3. receives acquire: queue [] → [client-1], token 0 → 1
+    3. receives acquire: queue + [client-1], token 0 → 1
     server {"client-1":1,"server":1}
-    4. crashes: queue [client-1] → []
+    4. crashes: queue → []
     server {"client-1":1,"server":2}
     5. is down and misses acquire
     server {"client-1":1,"server":3,"network":1}
@@ -43,7 +43,7 @@ test('every fault', () => {
     client-2 {"client-2":1}
     7. restarts
     server {"client-1":1,"server":4,"network":1}
-    8. receives acquire: queue [] → [client-2], token 1 → 2
+    8. receives acquire: queue + [client-2], token 1 → 2
     server {"client-1":1,"server":5,"network":1,"client-2":1}
     9. the network loses granted {token 2}
     network {"client-1":1,"network":2,"server":5,"client-2":1}
