@@ -29,5 +29,5 @@ export function findViolatedScope(
   );
 }
 
-export const hasSettingsOf = (trace: Trace, { parameters }: Configuration): boolean =>
+const hasSettingsOf = (trace: Trace, { parameters }: Configuration): boolean =>
   Object.entries(trace.parameters).every(([name, value]) => parameters[name] === value);
