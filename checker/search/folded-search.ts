@@ -111,7 +111,8 @@ function searchOnce(
   states: number,
 ): Promise<EngineResult> {
   const { seed, keepGoing = false } = parent;
-  const onProgress = (progress: SearchProgress) =>
+  // A folded number is stored with its era, so a profile of these states would show growth that the model does not have.
+  const onProgress = ({ profile: _, ...progress }: SearchProgress) =>
     parent.onProgress?.({ restart: 'with wide gaps folded', ...progress });
   return searchFor(
     'folding',
@@ -156,6 +157,7 @@ function combine(
     properties,
     findings: [...(second.findings ?? []), ...impurities],
     audit: first.audit,
+    parts: first.parts,
     folded: prunedFamilies(configuration, first),
     foldingFailure,
   };
