@@ -49,6 +49,7 @@ const RESTRICTED_APIS: readonly {
       'checker/loading/browser-script.mjs',
       'checker/commands/package/bin.mjs',
       'checker/commands/package/build.mjs',
+      'checker/commands/package/example-traces.mjs',
       'checker/loading/cache-folder.cjs',
       'checker/loading/child.mjs',
       'checker/loading/code-cache.cjs',
@@ -125,6 +126,8 @@ const RESTRICTED_APIS: readonly {
       'checker/commands/io/version.ts',
       // The names of lists in a database differ between runs.
       'checker/systems/transactions/transactions.ts',
+      // A service draws its random timeouts for real.
+      'checker/systems/service/core-of.ts',
       // It parses the dates in a history.
       'checker/systems/histories/time-order.ts',
       'checker/language/values/forbidden-calls.ts',
