@@ -64,7 +64,7 @@ describe('a timer that outlives its call', () => {
     expect(counterexample?.text).toMatchInlineSnapshot(`
       "cache: 2 steps
 
-         1  ann  cache.set('a', 1000), returns: cache.value none → a, cache.timer undefined → {}
+         1  ann  cache.set('a', 1000), returns: cache.value "none" → a, cache.timer undefined → {}
          2       a 1000 ms timer of cache fires: cache.value a → expired
 
       Violated: kept
