@@ -2,7 +2,7 @@ import { is, isCollection, List, Map, Set } from 'immutable';
 import { expect, test } from 'vitest';
 import { ProcessId } from '../../../../checker/language/values/process-id.ts';
 import { Interner } from '../../../../checker/search/fast-engine/memo/interner.ts';
-import { TrackedProcessMap } from '../../../../checker/search/fast-engine/slots/tracked-process-map.ts';
+import { trackedField } from '../../../../checker/search/fast-engine/slots/tracked-collection.ts';
 
 type Votes = Map<unknown, number>;
 
@@ -22,8 +22,8 @@ function tracked(reads: number[] = []): Votes {
     reads.push(slot);
     return ids[slot] ?? -1;
   };
-  return TrackedProcessMap.mapOf({
-    field: {
+  return trackedField(
+    {
       name: 'votes',
       slot: 0,
       keys: [p, q, r],
@@ -31,16 +31,14 @@ function tracked(reads: number[] = []): Votes {
       decoded: new globalThis.Map(),
       values,
     },
-    keys: [p, q, r],
-    reader: {
+    {
       read,
       peek: read,
       field: () => undefined,
       recordSplit: () => undefined,
       objectOf: <Value>(_name: string, _first: number, _count: number, make: () => Value) => make(),
     },
-    copies: [],
-  }) as Votes;
+  ) as Votes;
 }
 
 /** The changes that a model may make to the map before it calls a method. */
