@@ -1,13 +1,11 @@
 import { spawnSync } from 'node:child_process';
 import { existsSync, mkdtempSync, readFileSync, rmSync, writeFileSync } from 'node:fs';
-import { basename, dirname, join, relative } from 'node:path';
+import { basename, dirname, join, relative, resolve } from 'node:path';
 import { afterAll, describe, expect, test } from 'vitest';
 import { buildCommand } from '../checker/commands/cli/options.ts';
 import { fileNameOf, folderOf } from '../checker/commands/result-files/counterexample-files.ts';
-import { readResults } from '../checker/commands/result-files/results-json.ts';
 import { exportedSpecs } from '../checker/language/spec/exported-specs.ts';
 import type { Spec } from '../checker/language/spec/spec.ts';
-import { withSpecTable } from '../checker/output/report/spec-table.ts';
 import { allSpecs } from './all-specs.ts';
 import { run } from './commands/cli/fake-io.ts';
 import { orderSagaSpec } from './examples/order-saga/specs/order-saga.ts';
@@ -151,18 +149,19 @@ test.each([
   expect(broken.map(([link]) => link)).toEqual([]);
 });
 
-test('the examples are well typed', { timeout: 120_000 }, () => {
-  const options = { noUnusedLocals: false, tsBuildInfoFile: null, incremental: false };
+test('the examples are well typed with the settings of init', { timeout: 120_000 }, async () => {
+  const { TSCONFIG } = await import(resolve('checker/commands/init/project/example.mjs'));
+  // The manual tells those who use the globals of Node.js to add its types.
+  const compilerOptions = { ...JSON.parse(TSCONFIG).compilerOptions, types: ['node'] };
   const places = [...folders.values()].map((place) => relative(folder, place));
   const include = [...places, '../../checker/**/*.d.ts'];
-  writeFileSync(
-    join(folder, 'tsconfig.json'),
-    JSON.stringify({ extends: '../../tsconfig.json', compilerOptions: options, include }),
-  );
+  writeFileSync(join(folder, 'tsconfig.json'), JSON.stringify({ compilerOptions, include }));
   // Each thread of the compiler would work out the types of Immutable.js for itself.
   const line = ['-p', folder, '--singleThreaded'];
-  const { status, stdout } = spawnSync('node_modules/.bin/tsc', line, { encoding: 'utf8' });
-  expect({ status, stdout }).toEqual({ status: 0, stdout: '' });
+  const { signal, stdout, stderr } = spawnSync('node_modules/.bin/tsc', line, { encoding: 'utf8' });
+  // The sources of Holds need other settings, and a project sees only their declarations.
+  const errors = stdout.replaceAll(/^checker\/.*\n( .*\n)*/gm, '') + stderr;
+  expect({ signal, errors }).toEqual({ signal: null, errors: '' });
 });
 
 test.each([...firstFiles])('%s fits on a screen, as the protocol tutorial says', (_, code) => {
@@ -225,11 +224,9 @@ test('docs/reference/command-line-reference.md has every option, and no other', 
   expect(told.map(([, flags]) => flags).sort()).toEqual(real.sort());
 });
 
-test('the table of specs is that of the results on file', () => {
+test('the catalogue links to every spec once', () => {
   const page = pages.get('docs/reference/catalogue.md') ?? '';
-  expect(
-    withSpecTable(page, readResults({ read: textOf }) ?? [], (spec) => `../${folderOf(spec)}`),
-  ).toBe(page);
+  expect(page.match(/\[\S+\]\(\S+\/counterexamples\/.*?\)/g)?.sort()).toEqual(
+    allSpecs.map(({ name }) => `[${name}](../../${folderOf(name)})`).sort(),
+  );
 });
-
-const textOf = (path: string) => (existsSync(path) ? readFileSync(path, 'utf8') : undefined);

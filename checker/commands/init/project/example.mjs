@@ -29,7 +29,7 @@ export const EXAMPLES = fileURLToPath(new URL('../../../examples', import.meta.u
 export const DEFAULT_EXAMPLE = 'lock-server';
 
 /** The compiler settings for type-checking models. */
-const TSCONFIG = `{
+export const TSCONFIG = `{
   "compilerOptions": {
     "strict": true,
     "noEmit": true,
