@@ -8,9 +8,10 @@ import { DEEP_BUG_NAMES, measureDeepBugs } from './deep-bugs.ts';
 import { type Figures, writeFigures } from './figures.ts';
 import { measure } from './measure.ts';
 import { compareWithNaive, NAIVE_CASES } from './naive/compare.ts';
-import { PEER_CASES } from './peers/cases.ts';
+import { PARALLEL_CASES, PEER_CASES } from './peers/cases.ts';
 import { PeerError, type PeerPaths } from './peers/checkers.ts';
 import { compareWithPeers } from './peers/compare.ts';
+import { compareParallelSearches } from './peers/parallel.ts';
 import { run, warmUp } from './run.ts';
 import { measureTransactions, TRANSACTIONS } from './transactions.ts';
 
@@ -52,6 +53,7 @@ function shown(name: string, figures: object): string {
 
 interface Options extends PeerPaths {
   readonly peers?: true;
+  readonly parallel?: true;
   readonly naive?: true;
   readonly only?: readonly string[];
   readonly against?: string;
@@ -82,6 +84,12 @@ const values = new Command('npm run bench --')
       'json',
     ]),
   )
+  .addOption(
+    new Option(
+      '--parallel',
+      'compares long searches in one thread, in two, and with --tlc in TLC',
+    ).conflicts(['against', 'workers', 'json', 'naive']),
+  )
   .addOption(new Option('--tlc <jar>', 'the path of tla2tools.jar').implies({ peers: true }))
   .addOption(
     new Option('--examples <folder>', 'a checkout of tlaplus/Examples').implies({ peers: true }),
@@ -95,7 +103,7 @@ const values = new Command('npm run bench --')
   .addOption(
     new Option(
       '--write',
-      'rewrites the table of benchmarks, of --peers or of --naive in docs/explanations/performance.md',
+      'rewrites the table of benchmarks, of --peers, of --parallel or of --naive in docs/explanations/performance.md',
     ).conflicts(['only', 'workers']),
   )
   .option('--json', 'prints the figures as JSON')
@@ -104,6 +112,7 @@ const values = new Command('npm run bench --')
     `\nCases:\n  ${[...Object.keys(CASES), TRANSACTIONS, ...DEEP_BUG_NAMES].join('\n  ')}`,
   )
   .addHelpText('after', `\nCases of --peers:\n  ${Object.keys(PEER_CASES).join('\n  ')}`)
+  .addHelpText('after', `\nCases of --parallel:\n  ${Object.keys(PARALLEL_CASES).join('\n  ')}`)
   .addHelpText('after', `\nCases of --naive:\n  ${Object.keys(NAIVE_CASES).join('\n  ')}`)
   .allowExcessArguments(false)
   .exitOverride(({ exitCode }) => process.exit(exitCode === 0 ? 0 : 2))
@@ -175,7 +184,9 @@ async function measureAll(texts: readonly string[], runs: number): Promise<void>
 try {
   const texts = values.only ?? [''];
   const [pairs = 1] = numbersIn('--pairs', values.pairs);
-  if (values.peers) await compareWithPeers(casesWith(texts, PEER_CASES), pairs, values);
+  if (values.parallel)
+    await compareParallelSearches(casesWith(texts, PARALLEL_CASES), pairs, values);
+  else if (values.peers) await compareWithPeers(casesWith(texts, PEER_CASES), pairs, values);
   else if (values.naive) await compareWithNaive(casesWith(texts, NAIVE_CASES), pairs, values.write);
   else if (values.workers !== undefined)
     await measureWorkers(casesWith(texts, CASES), numbersIn('--workers', values.workers));

@@ -39,7 +39,7 @@ function machine(): string {
 
 /** Replaces one of the generated parts of `docs/explanations/performance.md`. */
 export function writeBlock(
-  name: 'figures' | 'comparison' | 'baseline',
+  name: 'figures' | 'comparison' | 'parallel searches' | 'baseline',
   lines: readonly string[],
 ): void {
   const [begin, end] = [`<!-- begin of the ${name} -->`, `<!-- end of the ${name} -->`];

@@ -14,6 +14,8 @@ export interface PeerCase {
   /** The name of a `.tla` and a `.cfg` file. Files are taken from this folder, or else from `folder` in a checkout. */
   readonly tlc: {
     readonly module: string;
+    /** The name of the `.cfg` file, if it differs from the module's. */
+    readonly config?: string;
     readonly checkout?: keyof typeof CHECKOUTS;
     readonly folder?: string;
   };
@@ -80,5 +82,17 @@ export const PEER_CASES: Readonly<Record<string, PeerCase>> = {
     holds: `${MODELS}/eight-puzzle.ts`,
     tlc: { module: 'EightPuzzle' },
     spin: { file: 'eight-puzzle.pml', options: '-w20 -m200000' },
+  },
+};
+
+/** The cases of `--parallel`, by name. Each takes Holds over a minute in one thread. */
+export const PARALLEL_CASES: Readonly<Record<string, PeerCase>> = {
+  'objects and arrays: saga': {
+    holds: `${MODELS}/saga.ts --set orders=4,depth=6`,
+    tlc: { module: 'Saga' },
+  },
+  'symmetry: MongoDB reconfiguration': {
+    holds: `${MODELS}/mongo-reconfig.ts --set servers=4,oplog=false,maxTerm=3`,
+    tlc: { module: 'MongoReconfig', config: 'LongMongoReconfig' },
   },
 };

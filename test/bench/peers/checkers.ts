@@ -48,10 +48,11 @@ export const peersOf = ({ tlc, spin }: PeerCase, paths: PeerPaths): readonly Pee
   ...(spin ? [spinPeer(spin)] : []),
 ];
 
-/** Like Holds, TLC gets a worker for each core that this process may use. */
-function tlcPeer(
-  { module, checkout, folder = '' }: PeerCase['tlc'],
+/** Like Holds, TLC gets by default a worker for each core that this process may use. */
+export function tlcPeer(
+  { module, config = module, checkout, folder = '' }: PeerCase['tlc'],
   { tlc, ...checkouts }: PeerPaths,
+  workers = availableParallelism(),
 ): Peer {
   const skip = (skipped: string) => ({ name: 'TLC', skipped });
   if (tlc === undefined) return skip('pass --tlc with the path of tla2tools.jar');
@@ -66,7 +67,8 @@ function tlcPeer(
   const missing = missingPrograms('java', 'time');
   if (missing) return skip(missing);
   const java = ['java', '-XX:+UseParallelGC', '-Duser.home=.', '-cp', jar, 'tlc2.TLC'];
-  const command = [...java, '-workers', `${availableParallelism()}`, '-lncheck', 'final', module];
+  const options = ['-workers', `${workers}`, '-lncheck', 'final', '-config', config];
+  const command = [...java, ...options, module];
   return { name: 'TLC', run: () => timeCommand(command, sources, parseTlc) };
 }
 

@@ -2,6 +2,7 @@ import { afterEach, describe, expect, test, vi } from 'vitest';
 import type { PeerCase } from './cases.ts';
 import { parseSpin, parseTlc, peersOf } from './checkers.ts';
 import { compareWithPeers, rowOf, type Search, summariseTlc } from './compare.ts';
+import { compareParallelSearches, parallelRowOf } from './parallel.ts';
 
 const TLC = `TLC2 Version 2026.04.29.135030 (rev: cc6b616)
 Running breadth-first search Model-Checking with 1 worker (Linux 7.3.0 amd64, Debian 17.0.15 64bit, MSBDiskFPSet, DiskStateQueue).
@@ -58,6 +59,34 @@ describe('a case', () => {
     const spin = runsOf('Spin', 1, 1).map((search) => ({ ...search, states: 1235 }));
     expect(() => rowOf('ring', [...runsOf('Holds', 4, 4), ...spin])).toThrow(
       "The state counts of 'ring' differ: 1234 (Holds) and 1235 (Spin).",
+    );
+  });
+});
+
+describe('a case of --parallel', () => {
+  const parallel = runsOf('parallel', 160).map((search) => ({ ...search, seconds: 40 }));
+  const holds = [...runsOf('bfs', 300, 120, 100), ...parallel];
+
+  test('compares the median wall times, with or without TLC', () => {
+    expect(parallelRowOf('saga', [...holds, ...runsOf('TLC', 60)])).toBe(
+      '| saga | 1,234 | 60 s, 2,300 MB | 40 s, 2,300 MB | 30 s, 2,300 MB | 1.5 | 0.75 |',
+    );
+    expect(parallelRowOf('saga', holds)).toBe(
+      '| saga | 1,234 | 60 s, 2,300 MB | 40 s, 2,300 MB |  | 1.5 |  |',
+    );
+  });
+
+  test('fails if a single run loses a state', () => {
+    const lossy = parallel.map((search) => ({ ...search, states: 1233 }));
+    expect(() => parallelRowOf('saga', [...holds, ...lossy])).toThrow(
+      'differ: 1234 (bfs) and 1234 (parallel) and 1233 (parallel).',
+    );
+  });
+
+  test('is not written without TLC', async () => {
+    const saga = { holds: 'saga', tlc: { module: 'Saga' } };
+    await expect(compareParallelSearches([['saga', saga]], 1, { write: true })).rejects.toThrow(
+      '--write needs TLC: pass --tlc with the path of tla2tools.jar',
     );
   });
 });

@@ -35,9 +35,26 @@ async function measureCase(
   return searches;
 }
 
-function usageOf(name: string, searches: readonly Search[]): Usage | undefined {
+/** The medians of one checker, unless it was skipped. */
+export function usageOf(name: string, searches: readonly Search[]): Usage | undefined {
   const own = searches.filter(({ checker }) => checker === name);
   return own.length > 0 ? medians(own) : undefined;
+}
+
+export const versionsOf = (searches: readonly Search[]): ReadonlySet<string> =>
+  new Set(searches.flatMap(({ version }) => version ?? []));
+
+/** @throws PeerError if the checkers count different states */
+export function agreedCountOf(name: string, searches: readonly Search[]): number {
+  const counts = new Set(searches.map(({ states }) => states));
+  if (counts.size > 1) {
+    const all = new Set(searches.map(({ checker, states }) => `${states} (${checker})`));
+    throw new PeerError(
+      `The state counts of '${name}' differ: ${[...all].join(' and ')}. Compare the models.`,
+    );
+  }
+  const [states = 0] = counts;
+  return states;
 }
 
 function tlcRatioOf(searches: readonly Search[]): number | undefined {
@@ -50,20 +67,13 @@ function tlcRatioOf(searches: readonly Search[]): number | undefined {
  * @throws PeerError if the checkers count different states
  */
 export function rowOf(name: string, searches: readonly Search[], showsWallTime = false): string {
-  const counts = new Set(searches.map(({ states }) => states));
-  if (counts.size > 1) {
-    const all = new Set(searches.map(({ checker, states }) => `${states} (${checker})`));
-    throw new PeerError(
-      `The state counts of '${name}' differ: ${[...all].join(' and ')}. Compare the models.`,
-    );
-  }
+  const states = agreedCountOf(name, searches);
   const cells = CHECKERS.map((checker) => {
     const usage = usageOf(checker, searches);
     if (usage === undefined) return '';
     const wall = showsWallTime ? ` (wall ${twoDigits(usage.seconds)} s)` : '';
     return `${twoDigits(usage.cpuSeconds)} s${wall}, ${twoDigits(usage.megabytes)} MB`;
   });
-  const [states = 0] = counts;
   const ratio = tlcRatioOf(searches);
   return lineOf([name, states.toLocaleString('en'), ...cells, ratio ? twoDigits(ratio) : '']);
 }
@@ -112,6 +122,6 @@ export async function compareWithPeers(
   }
   const summary = summariseTlc(results);
   if (summary) emit(`\n${summary}`);
-  emit(captionOf(rounds, new Set(results.flat().flatMap(({ version }) => version ?? []))));
+  emit(captionOf(rounds, versionsOf(results.flat())));
   if (options.write) writeBlock('comparison', lines);
 }
