@@ -9,6 +9,7 @@ export type { Declaration } from './language/findings/declaration.ts';
 export type { CallHistory } from './language/linearizability/call-history.ts';
 export type { ProtocolWithCalls } from './language/linearizability/calls.ts';
 export type { PossibleLinearizations } from './language/linearizability/possible-linearizations.ts';
+export type { RandomTicks } from './language/model/draws.ts';
 export type { Send, Step, TimerChange } from './language/model/effects.ts';
 export type * from './language/model/mutable/definition.ts';
 export type { EventLoop } from './language/model/mutable/event-loop.ts';
