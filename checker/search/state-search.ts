@@ -1,9 +1,8 @@
 import { withPrefixSupport } from './continuation/search-after-prefix.ts';
-import { skips } from './engine/purposes.ts';
 import type { EngineResult } from './engine/result.ts';
 import { searchWithEngine } from './engine-pipeline.ts';
 import { fastEngine } from './fast-engine/index.ts';
-import { withFewerFaults } from './fewer-faults.ts';
+import { withFewerFaultsInAll } from './fewer-faults.ts';
 import { withFoldedSearch } from './folded-search.ts';
 import { limitsAfter, startStopwatch } from './limits/stopwatch.ts';
 import { referenceEngine } from './reference-engine/index.ts';
@@ -31,16 +30,7 @@ export const stateSearch: SearchKind<EngineResult> = {
     const seconds = startStopwatch();
     const result = await searchWithEngine(withPrefixSupport(engine), configuration, options);
     const remaining = () => ({ ...options, limits: limitsAfter(options.limits, seconds()) });
-    // The other strategies shorten their traces, which removes needless faults too.
-    const isShortened =
-      options.strategy === 'bfs' && !options.prefix && !skips(options, 'shortening');
-    const properties = [];
-    for (const property of result.properties)
-      properties.push(
-        isShortened
-          ? await withFewerFaults(engine, configuration, property, remaining())
-          : property,
-      );
-    return withFoldedSearch(configuration, { ...result, properties }, remaining());
+    const shortened = await withFewerFaultsInAll(engine, configuration, result, remaining());
+    return withFoldedSearch(configuration, shortened, remaining());
   },
 };

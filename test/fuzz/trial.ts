@@ -9,7 +9,9 @@ import type { Exploration } from '../../checker/search/engine/engine.ts';
 import type { SearchLimits, SearchOptions } from '../../checker/search/engine/result.ts';
 import { fastEngine } from '../../checker/search/fast-engine/index.ts';
 import type { SizeLimits } from '../../checker/search/fast-engine/size-limits.ts';
+import { isWitness } from '../../checker/search/semantics/evaluate-predicate.ts';
 import { withSizeLimits } from '../reference/size-limits.ts';
+import { checkInTurns } from '../search/parallel/simulated-threads.ts';
 import type { Oracle } from './oracle.ts';
 import type { RandomSource } from './random-source.ts';
 
@@ -74,6 +76,23 @@ export function drawWalks(random: RandomSource, whole: Configuration, oracle: Or
   };
 }
 
+/** A parallel search. It has no liveness and ends at the first violation, so half of them leave out the violated properties. */
+export function drawThreads(random: RandomSource, whole: Configuration, oracle: Oracle): Trial {
+  const { configuration, options, sizeLimits } = drawTrial(random, whole, oracle);
+  const mayFail = random.oneIn(2);
+  const properties = configuration.properties.filter(
+    ({ name, kind }) =>
+      !isLiveness(kind) &&
+      (mayFail || isWitness(kind) || oracle.verdicts.get(name)?.kind !== 'found'),
+  );
+  const own = { seed: random.below(1000), threads: random.pick(2, 3, 5), keepGoing: false };
+  return {
+    configuration: { ...whole, properties },
+    options: { ...options, ...own, strategy: 'bfs', purpose: 'engine test' },
+    sizeLimits,
+  };
+}
+
 /** A limit that cuts the search short, or one that just suffices. */
 const drawLimit = (
   { below, pick }: RandomSource,
@@ -128,9 +147,28 @@ export const runTrial = ({
   sizeLimits,
   disk,
 }: Trial): Promise<Exploration> =>
-  withSizeLimits(sizeLimits, () =>
-    disk ? exploreOnDisk(configuration, options, disk) : fastEngine.explore(configuration, options),
-  );
+  withSizeLimits(sizeLimits, () => {
+    if (options.threads) return exploreInThreads(configuration, options);
+    return disk
+      ? exploreOnDisk(configuration, options, disk)
+      : fastEngine.explore(configuration, options);
+  });
+
+/** The threads' results are merged only after their replay, so this converts them back. */
+async function exploreInThreads(
+  configuration: Configuration,
+  options: SearchOptions,
+): Promise<Exploration> {
+  const result = await checkInTurns(configuration, options);
+  return {
+    ...result,
+    decisions: result.properties.map(({ status, path }) =>
+      path ? { kind: 'found', path } : { kind: status === 'undecided' ? status : 'nothing' },
+    ),
+    prunedCounts: result.limits.map(({ cut }) => cut),
+    hasKeyContaining: () => false,
+  };
+}
 
 class Crash extends Error {}
 

@@ -10,7 +10,8 @@ import { EXPLORER_SECONDS, flagOf, type Options, RANDOM_SECONDS } from './option
 
 /** The options of a search with their defaults. `checkSpec` supplies those of `strategy` and `seed`, which depend on the variant. */
 const searchFlags = ({ maxStates, maxDepth, maxSeconds, memory, ...options }: Options<'check'>) => {
-  const { engine = 'auto', strategy, seed, workers, disk, queue } = options;
+  const { engine = 'auto', seed, workers, disk, queue } = options;
+  const strategy = options.strategy === 'parallel' ? 'bfs' : options.strategy;
   const { symmetry = options.all ? 'prove' : 'on', keepGoing = false, strict = false } = options;
   const seconds = maxSeconds ?? options.for ?? (strategy === 'random' ? RANDOM_SECONDS : undefined);
   return {
@@ -19,6 +20,7 @@ const searchFlags = ({ maxStates, maxDepth, maxSeconds, memory, ...options }: Op
     strategy: strategy ?? (engine === 'reference' || disk !== undefined ? 'bfs' : undefined),
     seed,
     symmetry: SYMMETRY[symmetry],
+    usesThreads: options.strategy === 'parallel',
     workers,
     disk,
     queue,
@@ -117,6 +119,7 @@ function anyCheckRequest(
     rejectIf(extra, `${flagOf(extra)} requires a spec name: ${commandLine('check', 'NAME', '…')}`);
     return { command: 'list', format } as const;
   }
+  if (options.strategy === 'parallel') rejectConflictsWithThreads(options);
   if (options.from !== undefined) rejectConflictsWithFrom(options);
   rejectConflicts(options);
   const { sweep } = options;
@@ -156,6 +159,23 @@ function rejectConflicts(options: Options<'check'>): void {
     sweep && (report !== undefined || options.output),
     `--${report ? 'report' : 'output'} cannot be combined with --sweep.`,
   );
+}
+
+/** @throws UsageError if an option needs a search in a single thread */
+function rejectConflictsWithThreads(options: Options<'check'>): void {
+  const conflicts = [
+    [options.disk, '--disk', 'its threads share their visited states in memory'],
+    [options.from, '--from', 'its threads rebuild states from the initial ones'],
+    [options.for, '--for', 'that option already runs one search on each core'],
+    [options.queue, '--queue', 'its threads must share the memory of one process'],
+    [options.keepGoing, '--keep-going', 'all its threads stop at the first violation'],
+    [options.engine === 'reference', '--engine reference', 'that engine has a single thread'],
+  ] as const;
+  for (const [isGiven, option, reason] of conflicts)
+    rejectIf(
+      isGiven,
+      `--strategy parallel cannot be combined with ${option}, because ${reason}. Leave out one of the two.`,
+    );
 }
 
 /** @throws UsageError if an option needs a search from the initial states */

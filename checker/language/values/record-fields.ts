@@ -3,6 +3,7 @@
 import { Record } from 'immutable';
 import { addCount } from '../collections.ts';
 import { ModelError } from '../errors.ts';
+import { noteFirstSighting } from '../first-sightings.ts';
 
 /** The type of an Immutable.js record. */
 export interface RecordType {
@@ -52,6 +53,11 @@ export function recordTypeOf(record: Record<object>): RecordType {
     );
   const signature = JSON.stringify([name, ...fields.toSorted()]);
   const number = addCount(classCounts, signature);
+  noteFirstSighting({
+    registry: classCounts,
+    namesakes: `Record classes with the name ${name} and the fields ${JSON.stringify(fields.toSorted())}`,
+    remedy: "Give each its own name, as in Record({ … }, 'Vote')",
+  });
   const key = number === 1 ? name : ([name, number] as const);
   const type = { key, fields };
   types.set(prototype, type);

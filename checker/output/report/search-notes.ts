@@ -2,6 +2,7 @@ import type { CheckResult } from '../../search/engine/result.ts';
 import { collisionText } from './details.ts';
 import { wrapAfter } from './layout.ts';
 import { duration, pluralise } from './numbers.ts';
+import { inOneThread } from './summary/threads.ts';
 
 /**
  * The notes of a text report on the search itself: actions that have not occurred (`taken` is 0), the chance of a fingerprint collision,
@@ -12,7 +13,7 @@ export const searchNotes = (result: CheckResult): readonly string[] =>
     ...unusedActionsNote(result),
     ...(result.hashBits !== undefined && result.states >= COLLISION_NOTE_STATES
       ? [
-          `${collisionText(result.states, result.hashBits)}. --engine reference compares them in full.`,
+          `${collisionText(result.states, result.hashBits)}. ${inOneThread('--engine reference', result)} compares them in full.`,
         ]
       : []),
     ...restoredNote(result),

@@ -45,6 +45,14 @@ export class NeededLimits {
     }
   }
 
+  /** Occurrences from which another thread can compute the same limits. */
+  get occurrences(): readonly Occurrence[] {
+    return Array.from(this.#entries.values(), ({ message: kind, ...step }) => ({
+      ...step,
+      sent: kind === undefined ? [] : [{ kind }],
+    }));
+  }
+
   /** Returns undefined if nothing is blocked. The search must be complete. */
   blockingOf({ bounds }: Configuration): Blocking | undefined {
     const bound = bounds[inFlightBoundIndex(bounds)];

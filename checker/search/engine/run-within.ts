@@ -204,9 +204,13 @@ const oldGenerationBytes = (): number =>
 /** Garbage does not count, such as the tables of a hunt that has ended. Collecting it is slow, so it must free a tenth of the allowance. */
 function isHeapFull(allowedBytes: number): boolean {
   if (oldGenerationBytes() <= allowedBytes) return false;
+  collectGarbage();
+  return oldGenerationBytes() > 0.9 * allowedBytes;
+}
+
+export function collectGarbage(): void {
   setFlagsFromString('--expose-gc');
   runInNewContext('gc()');
-  return oldGenerationBytes() > 0.9 * allowedBytes;
 }
 
 /** Whether an error means that an array or a Map cannot grow. */

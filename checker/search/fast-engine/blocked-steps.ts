@@ -4,14 +4,17 @@ import { type Blocking, NeededLimits } from '../engine/blocking.ts';
 import type { Search } from './core/search.ts';
 
 /** Reads from the kernel's tables what the bound on messages in flight has blocked in a complete search. */
-export function blockingIn(
-  { compiled: { protocol }, expander, steps }: Search,
-  configuration: Configuration,
-): Blocking | undefined {
+export function blockingIn(search: Search, configuration: Configuration): Blocking | undefined {
   const bound = inFlightBoundIndex(configuration.bounds);
-  if (protocol === undefined || !expander.pruned[bound]) return undefined;
+  return search.expander.pruned[bound]
+    ? neededLimitsIn(search).blockingOf(configuration)
+    : undefined;
+}
+
+export function neededLimitsIn({ compiled: { protocol }, steps }: Search): NeededLimits {
   const limits = new NeededLimits();
+  if (protocol === undefined) return limits;
   for (const occurrence of protocol.local.occurrences(steps.results.neededLimits(protocol.guards)))
     limits.add(occurrence);
-  return limits.blockingOf(configuration);
+  return limits;
 }

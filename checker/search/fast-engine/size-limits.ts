@@ -38,6 +38,11 @@ export const sizeLimits = {
   block: MAX_BLOCK,
   /** The minimum number of states in a round of a breadth-first search. */
   minRound: 2 ** 9,
+  /** The fewest states that a thread of a parallel search takes from another, and the time after which an idle one checks its limits. */
+  minShare: 8,
+  idleMilliseconds: 20,
+  /** The cap on the measured cost of a stolen state. With 2, the division of the work does not depend on the clock. */
+  maxStealCost: Infinity,
   /** The initial capacity of the buffer for the successors of a block. */
   successors: 2 ** 14,
   /** The number of ids that each byte of a narrow slot distinguishes. */

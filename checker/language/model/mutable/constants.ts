@@ -4,6 +4,7 @@
  */
 
 import { isImmutable } from 'immutable';
+import { noteFirstSighting } from '../../first-sightings.ts';
 import { closureVariablesOf } from '../../inspector.ts';
 import { node } from '../../sources/node-globals.ts';
 import { canonicalKey } from '../../values/canonical-key.ts';
@@ -40,7 +41,13 @@ export class ConstantRegistry {
   keyOf(constant: object | symbol): string {
     let key = this.#keys.get(constant);
     if (key !== undefined) return key;
-    for (key = nameOf(constant); this.#byKey.has(key); ) key += "'";
+    const name = nameOf(constant);
+    noteFirstSighting({
+      registry: this,
+      namesakes: `constants of a mutable role that are both stored as "${name}"`,
+      remedy: "List them in the role's constants",
+    });
+    for (key = name; this.#byKey.has(key); ) key += "'";
     this.#byKey.set(key, constant);
     this.#keys.set(constant, key);
     if (typeof constant !== 'symbol') this.known.add(constant);

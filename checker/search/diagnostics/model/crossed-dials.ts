@@ -5,6 +5,7 @@
 
 import { Set as ImmutableSet, List, Map } from 'immutable';
 import type { Finding } from '../../../language/findings/finding.ts';
+import { noteFirstSighting } from '../../../language/first-sightings.ts';
 import { isClose, Step, toAlternatives } from '../../../language/model/effects.ts';
 import type { Envelope } from '../../../language/model/subject.ts';
 import type { Configuration } from '../../../language/spec/configuration.ts';
@@ -33,12 +34,14 @@ export function watchDials(configuration: Configuration): SearchObserver | undef
     dials.has(pair) && dials.has(pair.split('\n').reverse().join('\n'));
   /** @param sender the sender of the message that the function handles, to which it only replies */
   function record(role: string, outcome: unknown, sender: unknown): void {
+    const known = closes.size + dials.size;
     for (const step of toAlternatives(outcome).filter((one) => one instanceof Step))
       for (const output of step.sends) {
         const pair = `${role}\n${output.to?.role}`;
         if (isClose(output)) closes.add(pair);
         else if (output.to !== sender) dials.add(pair);
       }
+    if (closes.size + dials.size > known) noteFirstSighting();
   }
   return {
     listenTo: (target) => (args, outcome) =>

@@ -4,6 +4,7 @@ import { getOrCreate } from '../../../language/collections.ts';
 import type { Finding } from '../../../language/findings/finding.ts';
 import type { SourceLocation } from '../../../language/findings/source-location.ts';
 import { callerLocation } from '../../../language/findings/stack.ts';
+import { noteFirstSighting } from '../../../language/first-sightings.ts';
 import type { Message } from '../../../language/model/effects.ts';
 import type { Delivered } from '../../../language/model/role.ts';
 import { suggestion } from '../../../language/suggestions.ts';
@@ -29,8 +30,10 @@ export class UnsentFields {
     const { kind } = message;
     return watchOwnFields(message, ({ name: field, isByUser }) => {
       const subject = `${kind}.${field}`;
-      if (!this.#missingReads.has(subject))
-        this.#missingReads.set(subject, { kind, field, isByUser, locate: callerLocation() });
+      if (this.#missingReads.has(subject)) return;
+      noteFirstSighting();
+
+      this.#missingReads.set(subject, { kind, field, isByUser, locate: callerLocation() });
     });
   }
 

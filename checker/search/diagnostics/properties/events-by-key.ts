@@ -4,6 +4,7 @@
  */
 
 import { getOrCreate } from '../../../language/collections.ts';
+import { noteFirstSighting } from '../../../language/first-sightings.ts';
 import { canonicalKey } from '../../../language/values/canonical-key.ts';
 
 /** The maximum number of events to compare. */
@@ -29,6 +30,7 @@ export class EventsByKey {
 
   /** Gives up, because the events were not in a set and so could repeat. */
   giveUp(): void {
+    if (this.#keyDeterminesEvent) noteFirstSighting();
     this.#keyDeterminesEvent = false;
   }
 
@@ -40,6 +42,7 @@ export class EventsByKey {
       const event = canonicalKey(value);
       // With symmetry reduction, a search may see only one of the process ids that a field can hold.
       const hasOtherIds = [...event.matchAll(ID)].some(([, id = '']) => !key.includes(id));
+      if (this.#events.get(key) !== event) noteFirstSighting();
       const known = getOrCreate(this.#events, key, () => event);
       this.#keyDeterminesEvent = !hasOtherIds && known === event && ++this.#compared < MAX_EVENTS;
     }

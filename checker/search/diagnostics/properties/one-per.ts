@@ -2,6 +2,7 @@
 
 import { Set as ImmutableSet } from 'immutable';
 import { getOrCreate } from '../../../language/collections.ts';
+import { noteFirstSighting } from '../../../language/first-sightings.ts';
 import type { OnePerListener } from '../../../language/property/predicates.ts';
 import { onePerListener } from '../../../language/property/predicates.ts';
 import type { Configuration } from '../../../language/spec/configuration.ts';
@@ -61,6 +62,7 @@ class OnePerMonitor {
     if (eventList.length === 0 || use.injectiveCalls < 0 || use.injectiveCalls === MAX_TESTS)
       return;
     const isInjective = isSet() && eventList.every((event) => isInjectiveKey(event, keyOf));
+    if (use.injectiveCalls === 0 || !isInjective) noteFirstSighting();
     use.injectiveCalls = isInjective ? use.injectiveCalls + 1 : -1;
   }
 

@@ -7,6 +7,7 @@ import { isCollection } from 'immutable';
 import { mapValues } from '../../../language/collections.ts';
 import { ignoringErrors } from '../../../language/errors.ts';
 import type { Finding } from '../../../language/findings/finding.ts';
+import { noteFirstSighting } from '../../../language/first-sightings.ts';
 import type { HistoryVariable } from '../../../language/model/instance.ts';
 import type { ProcessStep } from '../../../language/property/property.ts';
 import type { Configuration } from '../../../language/spec/configuration.ts';
@@ -59,7 +60,10 @@ class UndefinedResponses implements SearchObserver {
 
   #record(step: ProcessStep, event: unknown): void {
     const [before, after] = [canonicalKey(step.before), canonicalKey(step.after)];
-    if (before.includes(UNDEFINED_KEY)) this.#left.set(before, step.before);
+    if (before.includes(UNDEFINED_KEY) && !this.#left.has(before)) {
+      noteFirstSighting();
+      this.#left.set(before, step.before);
+    }
     if (event === undefined && after.includes(UNDEFINED_KEY))
       this.#steps.set(`${step.self} ${step.kind} ${before} ${after}`, step);
   }

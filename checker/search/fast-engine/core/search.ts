@@ -32,11 +32,19 @@ export const PREDICATE_SLICE = 64;
 /** The cost of a direct call, relative to one that is tracked and stored. */
 const DIRECT_CALL_COST = 1 / 8;
 
+/** Stands for the step of a discovery if its index is unknown. */
+export const ANY_STEP = -1;
+
+/** The number of a state, or the path of a walk. */
+type Place = number | (() => IndexPath);
+
 /** A violation of a property, or a witness for it. */
 export interface Discovery {
   readonly property: number;
   /** The path to the violating or witnessing state, or to the source of such a step. */
   readonly indexPath: () => IndexPath;
+  /** The number of that state, unless a walk has found it. */
+  readonly state?: number;
   /** The index of that step, if there is one. */
   readonly step: number | undefined;
 }
@@ -59,7 +67,7 @@ interface Limits {
 }
 
 export interface StateStore {
-  readonly visited: Pick<VisitedSet, 'add' | 'clear' | 'bytes'>;
+  readonly visited: Pick<VisitedSet, 'add' | 'bytes'> & Partial<Pick<VisitedSet, 'clear'>>;
   readonly rows: Pick<Rows, 'add' | 'copy' | 'fingerprintOf' | 'release' | 'bytes'>;
   readonly parents: Pick<ParentPointers, 'begin' | 'add' | 'expanded' | 'indexPathTo' | 'bytes'>;
 }
@@ -70,8 +78,9 @@ export interface SearchStorage {
   readonly isOrdered: boolean;
   /** Whether rows are still needed after their states have been expanded. */
   readonly keepsRows: boolean;
-  /** Creates the store for a search that does not keep its states in memory. */
-  readonly storeIn?: ((memory: KernelMemory) => StateStore) | undefined;
+  /** Creates the store for a search on disk, or for a thread of a parallel search. */
+  readonly storeIn?: ((memory: KernelMemory, search: Search) => StateStore) | undefined;
+  readonly isOnDisk?: boolean;
 }
 
 /**
@@ -133,10 +142,10 @@ export class Search implements Stoppable {
     this.#memory.model = this.steps;
     this.expander = new Expander(compiled, this.#memory, this.steps);
     // The table of views grows with the number of states, which the memory of a search on disk must not.
-    const localSlots = storage.storeIn ? undefined : this.steps.localSlots;
+    const localSlots = storage.isOnDisk ? undefined : this.steps.localSlots;
     this.views = new LocalViews(this.#memory, localSlots, () => this.size);
     this.#filter = new PropertyFilter(compiled, this.#memory, this.steps, this.views);
-    const store = storage.storeIn?.(this.#memory);
+    const store = storage.storeIn?.(this.#memory, this);
     this.#visited = store?.visited ?? new VisitedSet();
     this.rows = store?.rows ?? new Rows(this.#memory);
     this.#parents = store?.parents ?? new ParentPointers(storage.isOrdered);
@@ -166,6 +175,16 @@ export class Search implements Stoppable {
   /** The number of distinct states found, capped at the limit. */
   get states(): number {
     return Math.min(this.size, this.limits.maxStates);
+  }
+
+  /** Those of `states` that this thread has found, to which its calls of the model are in proportion. */
+  get ownStates(): number {
+    return Math.min(this.size, this.states);
+  }
+
+  /** The numbers of the states from which the diagnostics take their sample. The last is one of the deepest. */
+  get sampleRange(): { readonly first: number; readonly count: number } {
+    return { first: 0, count: this.size };
   }
 
   /** The sum of the orbit sizes of `states`, without the states that the last round has found beyond the limit. */
@@ -237,23 +256,22 @@ export class Search implements Stoppable {
     for (let number = 0; number < this.size; number++) {
       checkDeadline();
       const state = this.moveTo(number, this.size);
-      this.#record(compiled.propertyChecker.checkInitial(state), () => this.indexPathTo(number));
+      this.record(compiled.propertyChecker.checkInitial(state), number);
     }
     if (this.size > this.limits.maxStates) this.stop('states');
   }
 
   /** Empties the visited set. A state that is found again gets another number, and counts again. */
   clearVisited(): void {
-    this.#visited.clear();
+    this.#visited.clear?.();
     this.expander.clearRecent();
   }
 
-  /** Computes the fingerprint of a state, and leaves its row at `expander.rows`. */
-  fingerprintOf(state: Int32Array): Int32Array {
-    const { rows } = this.expander;
-    this.steps.write(rows, state);
-    this.#memory.kernel.fingerprintRow(rows);
-    return this.#memory.ints.subarray(rows / WORD, (rows + FINGERPRINT) / WORD);
+  /** Computes the fingerprint of a state, and leaves its row at the given address. */
+  fingerprintOf(state: Int32Array, row = this.expander.rows): Int32Array {
+    this.steps.write(row, state);
+    this.#memory.kernel.fingerprintRow(row);
+    return this.#memory.ints.subarray(row / WORD, (row + FINGERPRINT) / WORD);
   }
 
   /** Adds a state to the visited set, and leaves its row at `expander.rows`. Returns whether it was new. */
@@ -312,7 +330,7 @@ export class Search implements Stoppable {
         const properties = check(state, source, expander.rows + successor * rowSize);
         if (properties === undefined) continue;
         const step = expander.infos[INFO * successor + STEP_INDEX]!;
-        this.#record(properties, () => this.indexPathTo(from + index), step);
+        this.record(properties, from + index, step);
       }
     };
   }
@@ -343,7 +361,7 @@ export class Search implements Stoppable {
       this.unchecked.push(this.size + index);
     // A search on disk samples later, once it knows which states are really new.
     const { stride } = this.samples;
-    const first = this.#storage.storeIn ? Infinity : Math.ceil(this.size / stride) * stride;
+    const first = this.#storage.isOnDisk ? Infinity : Math.ceil(this.size / stride) * stride;
     for (let number = first; number < this.size + count; number += stride)
       this.samples.add(number, this.steps.read(expander.rows + (number - this.size) * rowSize));
     this.rows.add(expander.rows, count);
@@ -352,8 +370,7 @@ export class Search implements Stoppable {
 
   #checkDeadlocks(from: number, start: number, end: number): void {
     for (let index = start; index < end; index++)
-      if (!this.expander.canStep(index))
-        this.#checkDeadlock(this.#blockAt(index), () => this.indexPathTo(from + index));
+      if (!this.expander.canStep(index)) this.#checkDeadlock(this.#blockAt(index), from + index);
   }
 
   #blockAt(index: number): Int32Array {
@@ -366,8 +383,7 @@ export class Search implements Stoppable {
     for (let index = 0; index < infos.length; index += INFO) {
       const matches = this.compiled.propertyChecker.checkLabel(expander.labelOf(index / INFO));
       const number = from + infos[index + PARENT]!;
-      if (matches.length > 0)
-        this.#record(matches, () => this.indexPathTo(number), infos[index + STEP_INDEX]!);
+      if (matches.length > 0) this.record(matches, number, infos[index + STEP_INDEX]!);
     }
   }
 
@@ -377,7 +393,7 @@ export class Search implements Stoppable {
     const { checksLabels, checksTransitions } = propertyChecker;
     const byLabel = checksLabels ? propertyChecker.checkLabel(step.label) : [];
     const byStates = checksTransitions ? propertyChecker.checkUnreduced(state, step.state) : [];
-    this.#record([...byLabel, ...byStates], indexPath, step.number);
+    this.record([...byLabel, ...byStates], indexPath, step.number);
   }
 
   /** Checks the properties of the states found since the last call. Yields regularly, because predicates may be slow. */
@@ -391,21 +407,24 @@ export class Search implements Stoppable {
       if (this.isAborted || number >= this.limits.maxStates) break;
       this.rows.copy(number, 1, rows);
       this.#current = { first: number, count: 1, address: rows };
-      this.#record(this.#filter.check(rows, number), () => this.indexPathTo(number));
+      this.record(this.#filter.check(rows, number), number);
     }
   }
 
-  #checkDeadlock(state: Int32Array, indexPath: () => IndexPath): void {
+  #checkDeadlock(state: Int32Array, place: Place): void {
     const { propertyChecker } = this.compiled;
-    if (propertyChecker.checksDeadlocks)
-      this.#record(propertyChecker.checkDeadlock(state), indexPath);
+    if (propertyChecker.checksDeadlocks) this.record(propertyChecker.checkDeadlock(state), place);
   }
 
-  #record(properties: readonly number[], indexPath: () => IndexPath, step?: number): void {
+  protected record(properties: readonly number[], place: Place, step?: number): void {
     for (const property of properties) {
       if (this.discoveries.some((discovery) => discovery.property === property)) continue;
       this.compiled.propertyChecker.drop(property);
-      this.discoveries.push({ property, indexPath, step });
+      this.discoveries.push(
+        typeof place === 'number'
+          ? { property, step, state: place, indexPath: () => this.indexPathTo(place) }
+          : { property, step, indexPath: place },
+      );
       this.isDone ||= this.limits.isEnough(this.discoveries.map((discovery) => discovery.property));
     }
   }
@@ -459,7 +478,7 @@ export class Search implements Stoppable {
   checkEndOfWalk(state: Int32Array, isCounted: boolean): void {
     const matches = this.compiled.propertyChecker.checkState(state);
     if (isCounted && this.#add(state) && this.size > this.limits.maxStates) this.stop('states');
-    else this.#record(matches, this.#indexPathOfWalk());
+    else this.record(matches, this.#indexPathOfWalk());
   }
 
   #indexPathOfWalk(): () => IndexPath {

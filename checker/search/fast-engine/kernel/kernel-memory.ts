@@ -4,7 +4,13 @@
  */
 
 import { sizeLimits } from '../size-limits.ts';
-import { instantiateKernel, type Kernel, type KernelHost, newMemory } from './kernel.ts';
+import {
+  type HashSource,
+  instantiateKernel,
+  type Kernel,
+  type KernelHost,
+  newMemory,
+} from './kernel.ts';
 
 /** Sizes in bytes. */
 export const FINGERPRINT = 16;
@@ -35,6 +41,8 @@ export class KernelMemory {
   readonly kernel: Kernel;
   /** The kernel calls this on a memo miss. */
   model: KernelHost | undefined;
+  /** Set if fingerprints depend on the contents of slots instead of their ids. */
+  computeHash: HashSource | undefined;
   /** Three views of the whole memory. */
   readonly bytes: Uint8Array;
   readonly ints: Int32Array;
@@ -62,7 +70,11 @@ export class KernelMemory {
     this.rowSize = FINGERPRINT + FINGERPRINT * Math.ceil((slotSize * slots) / FINGERPRINT);
     // Empty buckets point to address 0, which must not look like an entry of any memo table.
     this.ints[0] = -1;
-    this.kernel = instantiateKernel(memory, () => this.model!);
+    this.kernel = instantiateKernel(
+      memory,
+      () => this.model!,
+      (slot, id) => this.computeHash!(slot, id),
+    );
     this.kernel.slotSize.value = slotSize;
     this.kernel.rowSize.value = this.rowSize;
     this.kernel.slotsEnd.value = this.offsetOf(slots);

@@ -18,6 +18,7 @@ export interface Kernel {
   readonly rowSize: Variable;
   readonly slotSize: Variable;
   readonly slotsEnd: Variable;
+  readonly slotDescriptors: Variable;
   fingerprintRow(row: number): void;
 
   readonly readSets: Variable;
@@ -73,12 +74,19 @@ export interface KernelHost {
   evaluateGuards(faults: number, headroom: number): number;
 }
 
+/** See `computeHash` in `source/rows.ts`. */
+export type HashSource = (slot: number, id: number) => number;
+
 const FILE = new URL('kernel.wasm', import.meta.url);
 
 let compiled: WebAssembly.Module | undefined;
 
 /** @param hostOf is called on each memo miss. A kernel that only holds a shard of the visited set never has one */
-export function instantiateKernel(memory: WebAssembly.Memory, hostOf?: () => KernelHost): Kernel {
+export function instantiateKernel(
+  memory: WebAssembly.Memory,
+  hostOf?: () => KernelHost,
+  computeHash: HashSource = () => 0,
+): Kernel {
   compiled ??= new WebAssembly.Module(readFileSync(FILE));
   const computeResult = (table: number, row: number) => {
     checkDeadline();
@@ -86,7 +94,12 @@ export function instantiateKernel(memory: WebAssembly.Memory, hostOf?: () => Ker
   };
   const evaluateGuards = (faults: number, headroom: number) =>
     hostOf!().evaluateGuards(faults, headroom);
-  const imports = { env: { memory }, memo: { computeResult }, expand: { evaluateGuards } };
+  const imports = {
+    env: { memory },
+    memo: { computeResult },
+    expand: { evaluateGuards },
+    rows: { computeHash },
+  };
   const { exports } = new WebAssembly.Instance(compiled, imports);
   // The cast is safe because a test compares the module's exports with `Kernel`.
   return exports as unknown as Kernel;

@@ -1,4 +1,4 @@
-/** The hash functions with which a guided search identifies the features of states. */
+/** Short hashes, for uses in which a collision costs only time, such as the features of a guided search. */
 
 /** A 30-bit hash of two integers, which V8 stores without boxing. */
 export function mix(a: number, b: number): number {

@@ -28,6 +28,18 @@ export class SequenceTable {
     return this.#add(sequence, hash);
   }
 
+  /** Returns a function that visits the sequences that have been added since its last call, in order. */
+  readerOfNew(visit: (integers: Int32Array, from: number, to: number) => void): () => void {
+    let next = 1;
+    return () => {
+      while (next < this.#end) {
+        const from = next + 2;
+        next = from + this.#entries.data[from - 1]!;
+        visit(this.#entries.data, from, next);
+      }
+    };
+  }
+
   #add(sequence: readonly number[], hash: number): number {
     ensureLength(this.#entries, this.#end + 2 + sequence.length);
     if (4 * this.#size >= this.#buckets.length) this.#grow();

@@ -28,6 +28,8 @@ const ARRAY = -2;
 const LIST = -3;
 const SET = -4;
 const MAP = -5;
+/** The kind that a visitor sees for an object or a Record, whose last part is its shape or type. */
+const FIELDS = -6;
 
 /** The field names of an object, in its order. */
 interface Shape {
@@ -44,6 +46,12 @@ interface ShapeNode {
 }
 
 const emptyNode = (): ShapeNode => ({ longer: new Map(), shape: undefined });
+
+interface StructureVisitor {
+  leaf(key: string): void;
+  /** The integers in [from, to) are the numbers of its parts, and `kind` is negative. */
+  compound(kind: number, parts: Int32Array, from: number, to: number, isOrdered: boolean): void;
+}
 
 let tables = 0;
 
@@ -73,6 +81,17 @@ export class Structures {
       canonicalKey(value);
       throw error;
     }
+  }
+
+  /** Returns a function that visits the structures that have been numbered since its last call, in order. */
+  readerOfNew(visitor: StructureVisitor): () => void {
+    const keys = this.#byKey.keys();
+    return this.#sequences.readerOfNew((integers, from, to) => {
+      const kind = integers[to - 1]!;
+      if (kind === LEAF) visitor.leaf(keys.next().value!);
+      else if (kind >= 0) visitor.compound(FIELDS, integers, from, to, true);
+      else visitor.compound(kind, integers, from, to - 1, kind !== SET && kind !== MAP);
+    });
   }
 
   #numberOf(value: unknown, depth: number): number {

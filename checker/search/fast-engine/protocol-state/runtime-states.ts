@@ -21,6 +21,10 @@ export interface RuntimeState {
 /** The initial runtime state of a process, apart from its initial timers. */
 export const UP: RuntimeState = { status: 'up', timers: Object.freeze({}), skew: 0 };
 
+/** Identifies a runtime state whose timers are sorted by name, as those of an interned one are. */
+export const runtimeKey = ({ status, timers, skew, clock }: RuntimeState): string =>
+  `${status} ${skew} ${clock} ${JSON.stringify(timers)}`;
+
 export class RuntimeStates {
   readonly #states: RuntimeState[] = [];
   readonly #ids = new Map<string, number>();
@@ -38,9 +42,9 @@ export class RuntimeStates {
   #idByKey({ status, timers, skew, clock }: RuntimeState): number {
     const names = Object.keys(timers).sort();
     const sorted = Object.fromEntries(names.map((name) => [name, timers[name] || 0]));
-    const key = `${status} ${skew} ${clock} ${JSON.stringify(sorted)}`;
-    return getOrCreate(this.#ids, key, () => {
-      const runtime: RuntimeState = { status, timers: Object.freeze(sorted), skew, clock };
+    const runtime: RuntimeState = { status, timers: sorted, skew, clock };
+    return getOrCreate(this.#ids, runtimeKey(runtime), () => {
+      Object.freeze(sorted);
       const id = this.#states.push(runtime) - 1;
       this.#idsByIdentity.set(runtime, id);
       return id;

@@ -30,6 +30,7 @@ test('the type of the kernel lists all its exports', () => {
     env: { memory: new WebAssembly.Memory({ initial: 1, maximum: 65536, shared: true }) },
     memo: { computeResult: () => 0 },
     expand: { evaluateGuards: () => 0 },
+    rows: { computeHash: () => 0 },
   });
   expect(names.sort()).toEqual(
     Object.keys(exports)

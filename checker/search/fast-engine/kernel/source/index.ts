@@ -11,5 +11,5 @@ export {
   readSets,
   storeEntry,
 } from './memo';
-export { fingerprintRow, rowSize, slotSize, slotsEnd } from './rows';
+export { fingerprintRow, rowSize, slotDescriptors, slotSize, slotsEnd } from './rows';
 export * from './visited-set';

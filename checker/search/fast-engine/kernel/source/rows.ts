@@ -38,10 +38,40 @@ export function slotHash(offset: usize, id: i32): v128 {
   return i64x2.replace_lane(i64x2.splat(low), 1, high);
 }
 
+/**
+ * In a parallel search, whose threads have different ids, the address of a descriptor for each slot. Otherwise null.
+ * A descriptor has the hash of the slot's place in the state, a pointer to its table, and whether the id 0 stands for an absent key. A table
+ * has the address and the number of its cells, which hold the hashes of values by id. A hash that starts with 0 has not been computed yet.
+ */
+export let slotDescriptors: usize = 0;
+
+/** Stores the hashes of a slot's place and of a value, and returns the address of the latter. */
+declare function computeHash(slot: usize, id: i32): usize;
+
+/** Like `slotHash`, but depends only on contents. A slot without a table has the same ids in all threads. */
+function contentHash(offset: usize, id: i32): v128 {
+  const slot = (offset - FINGERPRINT) >> (slotSize >> 1);
+  const descriptor = slotDescriptors + 2 * FINGERPRINT * slot;
+  if (id < load<i32>(descriptor + FINGERPRINT + WORD)) return i64x2.splat(0);
+  const table = <usize>load<u32>(descriptor + FINGERPRINT);
+  if (table === 0) return slotHash(offset, id);
+  let cell = <usize>load<u32>(table) + FINGERPRINT * <usize>id;
+  if (id >= load<i32>(table + WORD) || load<i32>(cell) === 0 || load<i32>(descriptor) === 0)
+    cell = computeHash(slot, id);
+  const low = mix(load<u64>(cell) - load<u64>(descriptor));
+  const high = mix(load<u64>(cell + 8) - load<u64>(descriptor + 8));
+  return i64x2.replace_lane(i64x2.splat(low), 1, high);
+}
+
 export function fingerprintRow(row: usize): void {
   let fingerprint = i64x2.splat(0);
-  for (let offset = FINGERPRINT; offset < slotsEnd; offset += slotSize)
-    fingerprint = i64x2.add(fingerprint, slotHash(offset, get(row + offset)));
+  // A test within `slotHash` would keep it from being inlined.
+  if (slotDescriptors === 0)
+    for (let offset = FINGERPRINT; offset < slotsEnd; offset += slotSize)
+      fingerprint = i64x2.add(fingerprint, slotHash(offset, get(row + offset)));
+  else
+    for (let offset = FINGERPRINT; offset < slotsEnd; offset += slotSize)
+      fingerprint = i64x2.add(fingerprint, contentHash(offset, get(row + offset)));
   v128.store(row, fingerprint);
 }
 
@@ -53,7 +83,10 @@ export function deltaOf(writes: usize, count: i32, row: usize): v128 {
     const before = get(row + offset);
     const after = load<i32>(write + WORD);
     if (before === after) continue;
-    delta = i64x2.add(delta, i64x2.sub(slotHash(offset, after), slotHash(offset, before)));
+    if (slotDescriptors === 0)
+      delta = i64x2.add(delta, i64x2.sub(slotHash(offset, after), slotHash(offset, before)));
+    else
+      delta = i64x2.add(delta, i64x2.sub(contentHash(offset, after), contentHash(offset, before)));
   }
   return delta;
 }

@@ -9,6 +9,13 @@ import type { SymmetricIds } from './symmetric-ids.ts';
 /** In a larger group, only a sample of the permutations is tested. */
 const MAX_TESTED_GROUP = 120;
 
+/** An order of signatures and states that does not depend on ids, so that the threads of a parallel search choose the same representatives. */
+interface SharedOrder {
+  rankOf(hashOfSignature: number): number;
+  /** The integers by which tied states are compared. The next call overwrites them. */
+  keyOf(state: Int32Array): Int32Array;
+}
+
 /**
  * Interns permutations of symmetric ids, with 0 as the identity. A permutation is passed as an ordering: the indices of the ids that map to
  * index 0, to index 1, and so on. `numberOf` is hot, so it uses a trie in a single typed array.
@@ -16,6 +23,8 @@ const MAX_TESTED_GROUP = 120;
 export class Permutations {
   readonly domain: SymmetricIds;
   size = 0;
+  /** It must be set before the first signature is computed. */
+  sharedOrder: SharedOrder | undefined;
   readonly #count: number;
   /** For each node and id, the next node or 0. At the last level, it holds the permutation's number plus 1. */
   #tree: Int32Array = new Int32Array(1 << 10);

@@ -1,6 +1,7 @@
 import { getOrCreate } from '../../../../language/collections.ts';
 import type { Json } from '../../../../language/values/canonical.ts';
 import { canonicalKey } from '../../../../language/values/canonical-key.ts';
+import { hashOfString } from '../../memo/hash.ts';
 import type { Interner } from '../../memo/interner.ts';
 import type { Permutations } from './permutations.ts';
 import { PermutedValues } from './permuted-values.ts';
@@ -33,7 +34,10 @@ export function permutedInterner(interner: Interner, permutations: Permutations)
       const key = serialiseWith(id, (other) =>
         other === idIndex ? '=' : `~${domain.scalarsetOf(other)}`,
       );
-      return getOrCreate(signatures, key, () => signatures.size);
+      return (
+        permutations.sharedOrder?.rankOf(hashOfString(key)) ??
+        getOrCreate(signatures, key, () => signatures.size)
+      );
     },
   });
 }

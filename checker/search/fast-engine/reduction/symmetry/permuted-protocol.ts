@@ -5,11 +5,13 @@
 
 import { addTo } from '../../../../language/collections.ts';
 import type { NetworkOrder } from '../../../../language/spec/faults.ts';
+import { hashOfString, mix } from '../../memo/hash.ts';
 import { internPair, pairInterner, secondOf } from '../../memo/pair-interner.ts';
 import { TupleInterner } from '../../memo/tuple-interner.ts';
 import type { FaultStates } from '../../protocol-state/fault-states.ts';
 import type { ProcessStates } from '../../protocol-state/process-states.ts';
 import type { ProtocolValues } from '../../protocol-state/protocol-values.ts';
+import { runtimeKey } from '../../protocol-state/runtime-states.ts';
 import { ProtocolImages } from '../protocol-images.ts';
 import type { Permutations } from './permutations.ts';
 import { permutedInterner } from './permuted-interner.ts';
@@ -36,6 +38,7 @@ export class PermutedProtocol extends ProtocolImages<PermutedValues> {
   /** The image table for the states of one process, or of all processes in a symmetric role. */
   processStates(states: ProcessStates): PermutedValues {
     const signatures = pairInterner();
+    const runtimeHashes: number[] = [];
     const { values } = this;
     return new PermutedValues(this.permutations, {
       hasSymmetricIds: (id) =>
@@ -44,6 +47,15 @@ export class PermutedProtocol extends ProtocolImages<PermutedValues> {
       permuted: (id, permutation) => this.processState(states, id, permutation),
       signature: (id, idIndex) => {
         const local = states.localOf(id);
+        const { sharedOrder } = this.permutations;
+        if (sharedOrder) {
+          runtimeHashes[local] ??= hashOfString(runtimeKey(values.runtimeOf(local)));
+          const own = mix(
+            runtimeHashes[local],
+            this.locals.signature(values.stateOf(local), idIndex),
+          );
+          return sharedOrder.rankOf(mix(own, this.inboxes.signature(states.inboxOf(id), idIndex)));
+        }
         return internPair(
           signatures,
           // The status, timers and clock contain no process ids, so they enter the signature unchanged.
@@ -68,6 +80,8 @@ export class PermutedProtocol extends ProtocolImages<PermutedValues> {
   #permutableInboxes(): Permutable {
     const { inboxes, envelopes } = this.values;
     const signatures = new TupleInterner();
+    const numberOf = (tuple: readonly number[]) =>
+      this.permutations.sharedOrder ? tuple.reduce(mix, 1) : signatures.idOf(tuple);
     return {
       hasSymmetricIds: (inbox) =>
         inboxes
@@ -86,12 +100,12 @@ export class PermutedProtocol extends ProtocolImages<PermutedValues> {
           addTo(channels, from, this.messages.signature(secondOf(envelopes, envelope), idIndex));
         }
         const channelSignatures = [...channels].map(([from, sent]) =>
-          signatures.idOf([
+          numberOf([
             this.#signatureOfProcess(from, idIndex),
             ...(this.order === 'fifo' ? sent : sent.sort((a, b) => a - b)),
           ]),
         );
-        return signatures.idOf(channelSignatures.sort((a, b) => a - b));
+        return numberOf(channelSignatures.sort((a, b) => a - b));
       },
     };
   }

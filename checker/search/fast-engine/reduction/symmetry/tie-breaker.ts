@@ -37,12 +37,15 @@ export class TieBreaker {
   readonly #states: TiedStates;
   readonly #best: Int32Array;
   readonly #image: Int32Array;
+  /** What the best image is compared by: itself, unless there is a shared order. */
+  #bestKey: Int32Array;
   /** The number of orderings tried so far that give the smallest image. */
   #bestCount = 0;
 
   constructor(states: TiedStates) {
     this.#states = states;
     this.#best = new Int32Array(states.layout.width);
+    this.#bestKey = this.#best;
     this.#image = new Int32Array(states.layout.width);
   }
 
@@ -119,13 +122,15 @@ export class TieBreaker {
   #compare(state: Int32Array, permutation: number): void {
     const image = this.#image;
     this.#states.imageOf(state, permutation, image);
-    const best = this.#best;
+    const key = this.#states.permutations.sharedOrder?.keyOf(image) ?? image;
+    const bestKey = this.#bestKey;
     let comparison = this.#bestCount === 0 ? -1 : 0;
-    for (let slot = 0; slot < image.length && comparison === 0; slot++)
-      comparison = image[slot]! - best[slot]!;
+    for (let index = 0; index < key.length && comparison === 0; index++)
+      comparison = key[index]! - bestKey[index]!;
     if (comparison > 0) return;
     if (comparison < 0) {
-      best.set(image);
+      this.#best.set(image);
+      if (key !== image) this.#bestKey = key.slice();
       this.#bestCount = 0;
     }
     this.#bestCount++;
