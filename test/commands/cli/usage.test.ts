@@ -102,7 +102,7 @@ test.each([
   ],
   [
     'check room --strategy dfss',
-    '--strategy dfss is invalid: expected bfs, dfs, guided or random. Did you mean dfs?',
+    '--strategy dfss is invalid: expected bfs, dfs, guided, random or parallel. Did you mean dfs?',
   ],
   ['check room --symmetry yes', '--symmetry yes is invalid: expected on, off or prove.'],
   ['check room --format xml', '--format xml is invalid: expected text or json.'],
