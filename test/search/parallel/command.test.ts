@@ -30,7 +30,7 @@ const offset = Math.random();
 export const cube = cubeWith('cube');
 export const live = cubeWith('live', undefined, { properties: [eventually('ends', ({ x }) => x > 0, { fairness: [weak('x')] })], variants: {} });
 export const endless = cubeWith('endless', inSecondThread(() => { for (;;); }));
-export const greedy = cubeWith('greedy', inSecondThread(() => { for (const all = []; ; ) all.push(Array(1000).fill(0)); }));
+export const greedy = cubeWith('greedy', inSecondThread(() => { for (const all = []; ; ) all.push(Array(100000).fill(0)); }));
 export const dying = cubeWith('dying', inSecondThread(() => process.reallyExit(0)));
 export const impure = cubeWith('impure', inSecondThread(() => ({ x: Math.random() })));
 export const talking = cubeWith('talking', ({ x }) => x === 50 && console.log('under way'));
