@@ -33,7 +33,6 @@ const SKIPPED: readonly (readonly [RegExp, string])[] = [
   [/^docker /, 'it needs Docker; reexecution/tutorial.test.ts starts PostgreSQL without it'],
   [/^npx vitest /, 'it needs Vitest and PostgreSQL; reexecution/tutorial.test.ts runs that test'],
   [/^npx jest /, 'it needs a project with Jest, which package.test.ts has'],
-  [/ logs\/ticket\.ts /, 'the reader writes this mapping, and brings the log'],
 ];
 
 /** Replaces placeholders by the first example, and long time budgets by short ones. */
