@@ -23,7 +23,8 @@ import { testPostgres } from './servers/test-postgres.ts';
 
 /** The projects of users, outside of the repository. */
 const folder = mkdtempSync(join(tmpdir(), 'holds-users-'));
-afterAll(() => rmSync(folder, { recursive: true }), 120_000);
+// Each project has its own node_modules, so removing them all takes minutes on a busy disk.
+afterAll(() => rmSync(folder, { recursive: true }), 600_000);
 
 /** Runs a command in a folder. Returns its exit code and its output. */
 function ran(command: string, cwd: string, settings: NodeJS.ProcessEnv = {}) {
