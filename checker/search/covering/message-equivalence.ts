@@ -193,7 +193,8 @@ function partitionsOf(
     return Int32Array.from(messages, (message) => {
       let reaction = '';
       for (const { to, effect, failure, prunedBy } of graph.deliveries(node, message)) {
-        const output = failure || prunedBy >= 0 ? `stopped by ${prunedBy}` : outputOf(effect);
+        const output =
+          failure || prunedBy >= 0 ? `${effect.id} stopped by ${prunedBy}` : outputOf(effect);
         if (to !== node || output !== '') reaction += `${to}:${output};`;
       }
       return getOrCreate(numbers, reaction, () => numbers.size);

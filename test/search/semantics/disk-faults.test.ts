@@ -5,13 +5,16 @@ import {
   atMost,
   atMostOverall,
   each,
+  eachStep,
   eventually,
   integer,
   invariant,
   rising,
   rulebook,
   type Spec,
+  type SubjectOf,
   spec,
+  stepInvariant,
   vocabulary,
   weak,
 } from '../../../checker/index.ts';
@@ -22,6 +25,8 @@ import { emptyPath } from '../../../checker/output/explorer/path.ts';
 import { PathReplayer } from '../../../checker/output/explorer/replayed-path.ts';
 import { traceToMermaid } from '../../../checker/output/render/formats/mermaid.ts';
 import { traceFromJson } from '../../../checker/output/render/trace-json.ts';
+import { fastEngine } from '../../../checker/search/fast-engine/index.ts';
+import { referenceEngine } from '../../../checker/search/reference-engine/index.ts';
 import { runsToDrive } from '../../../checker/systems/driving/runs-to-drive.ts';
 import { checkCommand, run } from '../../commands/cli/fake-io.ts';
 
@@ -158,6 +163,82 @@ describe('the fault tornWrite', () => {
     );
   });
 });
+
+describe('a torn write inside a step that a bound on whole states prunes', () => {
+  const all = atMostOverall<SubjectOf<typeof model>>(0, ({ store }) =>
+    store.count(({ data }) => data > 0),
+  );
+
+  test.each(Object.entries({ fastEngine, referenceEngine }))(
+    'is not counted as pruned by another bound in %s',
+    async (_, engine) => {
+      const bounded = spec(model, {
+        ...TORN,
+        properties: [invariant('sound', each('store', isSound))],
+        bounds: { all, gap: atMost(0, 'store', ({ data, index }) => index - data) },
+      });
+      const prunedByGap = async (all: number) => {
+        const { prunedCounts } = await engine.explore(configure(bounded, { set: { all } }), {
+          strategy: 'bfs',
+          seed: 1,
+          limits: {},
+          keepGoing: true,
+        });
+        return prunedCounts[1];
+      };
+      expect([await prunedByGap(0), await prunedByGap(1)]).toEqual([0, 1]);
+    },
+  );
+
+  test.each<CheckOptions>([{}, { engine: 'reference' }, { set: { network: 'any' } }])(
+    'cannot make a property throw with %j',
+    async (options) => {
+      const bounded = spec(model, {
+        ...TORN,
+        properties: [
+          stepInvariant(
+            'sound',
+            eachStep('store', (_, after) => {
+              if (!isSound(after)) throw new Error('The index is ahead.');
+              return true;
+            }),
+          ),
+        ],
+        bounds: { all },
+      });
+      const outcomeWith = async (all: number) =>
+        (await check(bounded, { ...options, set: { ...options.set, all } })).outcome;
+      expect([await outcomeWith(0), await outcomeWith(1)]).toEqual(['holds', 'violated']);
+    },
+  );
+});
+
+test.each(['fifo', 'any'])(
+  'a crash beyond its budget cannot throw in network %s',
+  async (network) => {
+    const counting = role<Store>({
+      ...store,
+      durable: ['data'],
+      on: { put: (me) => step(me) },
+      recover: ({ data }) => step({ data: data + 1, index: 1 }),
+    });
+    const restarted = spec(protocol({ name: 'store', roles: rolesWith(counting) }), {
+      ...COMMON,
+      properties: [
+        stepInvariant(
+          'keeps its index',
+          eachStep('store', (before, after) => {
+            if (after.index < before.index) throw new Error('The index is lost.');
+            return true;
+          }),
+        ),
+      ],
+    });
+    const outcomeWith = async (crash: number) =>
+      (await check(restarted, { set: { network, crash } })).outcome;
+    expect([await outcomeWith(1), await outcomeWith(2)]).toEqual(['holds', 'violated']);
+  },
+);
 
 describe('a mutable role', () => {
   class Entry {

@@ -22,6 +22,12 @@ const STEP = 5;
 
 const NEVER_PRUNED = -1;
 
+export interface PrunedStep {
+  readonly label: number;
+  /** The index of the bound. One past the last bound means that a function threw. */
+  readonly bound: number;
+}
+
 /** @param prunedAt the fewest messages in flight with which a bound has pruned the step, or `NEVER_PRUNED` */
 type StepVisitor = (label: number, guard: number, times: number, prunedAt: number) => void;
 
@@ -147,20 +153,22 @@ export class StepResults {
     this.#memory.clearResults();
   }
 
-  /** The labels of the pruned steps from a state. @param results the state's results in all step tables */
-  prunedIn(results: readonly number[], faults: number): readonly number[] {
+  /** The pruned steps from a state. @param results the state's results in all step tables */
+  prunedIn(results: readonly number[], faults: number): readonly PrunedStep[] {
     const { ints, kernel } = this.#memory;
     const max = kernel.maxHeadroom.value;
     const inboxSize = results.reduce((sum, result) => sum + ints[result / WORD]!, 0);
     const headroom = Math.min(kernel.maxInFlight.value - inboxSize, max);
     const row = (kernel.guards.value >>> 0) + WORD * (faults * (max + 1) + headroom);
     const guards = this.#memory.addressAt(row) / WORD;
-    const labels: number[] = [];
+    const steps: PrunedStep[] = [];
     for (const result of results)
       this.#visitSteps(result, (label, guard) => {
-        if (ints[guards + guard]! < -1) labels.push(label);
+        // See `StepGuards.entriesFor` for the encoding.
+        const entry = ints[guards + guard]!;
+        if (entry < -1) steps.push({ label, bound: (-2 - entry) >> 1 });
       });
-    return labels;
+    return steps;
   }
 
   /** The labels of all steps from a state. @param results the state's results in all step tables */
