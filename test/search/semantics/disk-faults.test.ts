@@ -164,6 +164,15 @@ describe('the fault tornWrite', () => {
   });
 });
 
+const exhaustive = { strategy: 'bfs', seed: 1, limits: {}, keepGoing: true } as const;
+const throwing = stepInvariant<SubjectOf<typeof model>>(
+  'sound',
+  eachStep('store', (_, after) => {
+    if (!isSound(after)) throw new Error('The index is ahead.');
+    return true;
+  }),
+);
+
 describe('a torn write inside a step that a bound on whole states prunes', () => {
   const all = atMostOverall<SubjectOf<typeof model>>(0, ({ store }) =>
     store.count(({ data }) => data > 0),
@@ -178,12 +187,10 @@ describe('a torn write inside a step that a bound on whole states prunes', () =>
         bounds: { all, gap: atMost(0, 'store', ({ data, index }) => index - data) },
       });
       const prunedByGap = async (all: number) => {
-        const { prunedCounts } = await engine.explore(configure(bounded, { set: { all } }), {
-          strategy: 'bfs',
-          seed: 1,
-          limits: {},
-          keepGoing: true,
-        });
+        const { prunedCounts } = await engine.explore(
+          configure(bounded, { set: { all } }),
+          exhaustive,
+        );
         return prunedCounts[1];
       };
       expect([await prunedByGap(0), await prunedByGap(1)]).toEqual([0, 1]);
@@ -195,15 +202,7 @@ describe('a torn write inside a step that a bound on whole states prunes', () =>
     async (options) => {
       const bounded = spec(model, {
         ...TORN,
-        properties: [
-          stepInvariant(
-            'sound',
-            eachStep('store', (_, after) => {
-              if (!isSound(after)) throw new Error('The index is ahead.');
-              return true;
-            }),
-          ),
-        ],
+        properties: [throwing],
         bounds: { all },
       });
       const outcomeWith = async (all: number) =>
@@ -211,6 +210,20 @@ describe('a torn write inside a step that a bound on whole states prunes', () =>
       expect([await outcomeWith(0), await outcomeWith(1)]).toEqual(['holds', 'violated']);
     },
   );
+
+  test('does not hide an exception in another step from the same state', async () => {
+    const skipping = role<Store>({
+      ...store,
+      on: { put: () => [step({ data: 1, index: 1 }), step({ data: 0, index: 2 })] },
+    });
+    const bounded = spec(protocol({ name: 'store', roles: rolesWith(skipping) }), {
+      ...TORN,
+      properties: [throwing],
+      bounds: { all },
+    });
+    const { failure } = await fastEngine.explore(configure(bounded), exhaustive);
+    expect(failure?.path.steps).toEqual([]);
+  });
 });
 
 test.each(['fifo', 'any'])(
