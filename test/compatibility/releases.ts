@@ -62,6 +62,7 @@ const HOLDS_WITH_FIVE_VOTERS = {
 const FROM_WITNESS = 'specs/poll.ts --from counterexamples/poll/two-votes-are-counted.json';
 const LATEST = "specs/latest.ts --scope 'in order'";
 const UPLOAD = "specs/upload.ts --property 'chunks are stored in order'";
+const RETRY = "specs/retry.ts --property 'a client stops when it has succeeded'";
 const JOURNAL = "specs/journal.ts --scope 'no faults'";
 
 /** The keys are the names of the folders. */
@@ -369,5 +370,15 @@ export const RELEASES: Readonly<Record<string, Release>> = {
       'upload-finished': [UPLOAD, holds(83, 151, 13)],
       'upload-unfinished': [`${UPLOAD} --set chunks=6,disconnect=2`, holds(3079, 7494, 33)],
     },
+  },
+  '1.5': {
+    all: withGuarantees(6),
+    traces: ['epochs/never-skips', 'retry/stops-short', 'slots/draws-once'],
+    disk: {
+      'retry-finished': [RETRY, holds(16, 48, 6)],
+      'retry-unfinished': [`${RETRY} --set clients=3,needed=20`, holds(9261, 52_920, 60)],
+    },
+    keep: { check: ['specs/retry.ts', HOLDS_BEYOND] },
+    checks: [['specs/epochs.ts', HOLDS, 'folding']],
   },
 };
