@@ -1,6 +1,6 @@
 import { UsageError } from '../../checker/language/errors.ts';
-import { testPostgres } from '../long/servers/test-postgres.ts';
-import { missingPostgres } from '../servers.ts';
+import { testPostgres } from '../e2e/servers/test-postgres.ts';
+import { missingPostgres } from '../support/servers.ts';
 import { run } from './run.ts';
 
 /** The case that counts executions instead of states. */

@@ -9,7 +9,7 @@ import {
   writeFileSync,
 } from 'node:fs';
 import { join, resolve } from 'node:path';
-import { type Ended, ended, folder, offlineEnv } from '../commands/cli/started.ts';
+import { type Ended, ended, folder, offlineEnv } from '../unit/commands/cli/started.ts';
 
 /** Makes the present checker available in a folder. A program that imports through a link is not cached, so the index is a real file. */
 function linkChecker(target: string): void {

@@ -1,0 +1,76 @@
+import { existsSync, readdirSync, readFileSync } from 'node:fs';
+import { join } from 'node:path';
+import { describe, expect, test } from 'vitest';
+import { folderOf } from '../../checker/commands/result-files/counterexample-files.ts';
+import { configure } from '../../checker/language/spec/configuration.ts';
+import { traceFromJson } from '../../checker/output/render/trace-json.ts';
+import { runInMacrotask } from '../../checker/search/limits/macrotask.ts';
+import { replayTrace } from '../../checker/search/trace/replay.ts';
+import { type Entry, entriesOf, isRepeatedBy } from './catalogues.ts';
+import { catalogueOf, runScript } from './projects.ts';
+
+/** The newest comes first, with the number of its specs and variants. */
+const RELEASES = [
+  ['1.5', '50511b36', 363],
+  ['1.4', '4e405c93', 359],
+  ['1.3', '935d9349', 357],
+  ['1.2', '8340c747', 356],
+  ['1.1', '76c66194', 332],
+  ['1.0', '12b2a487', 298],
+] as const;
+
+const checksOf = ({ results }: Entry) => 1 + results.variants.length;
+
+/** Releases before 1.4 shipped a scope in which a loyal commander never gives an order. Its warning rightly fails `--strict`. */
+const WARNINGS: Readonly<Record<string, readonly string[]>> = {
+  'byzantine-generals': ['blocked-scope: one traitor among five'],
+};
+
+async function expectPass(entry: Entry, release: string) {
+  const { project, spec } = entry;
+  const { code, out, err } = await runScript(project, `check ${spec.name} --all --strict`);
+  const warnings = release < '1.4' ? (WARNINGS[spec.name] ?? []) : [];
+  const failures = Math.min(1, warnings.length);
+  expect
+    .soft(Array.from(out.matchAll(/Warning: \S+\s+\[(.+?)\]/gs), ([, key]) => key))
+    .toEqual(warnings);
+  // Any other problem of that check would be printed between these two lines.
+  if (failures > 0) expect.soft(out).toMatch(/ holds .*\n +With --strict, a warning fails/);
+  expect.soft(out, err).toContain(`${checksOf(entry) - failures} of ${checksOf(entry)} check`);
+  expect.soft(code, out).toBe(failures);
+}
+
+async function expectReplays({ project, spec, results }: Entry) {
+  const folder = join(project, folderOf(spec.name));
+  const names = existsSync(folder)
+    ? readdirSync(folder).filter((name) => name.endsWith('.json'))
+    : [];
+  expect(names.length).toBeGreaterThanOrEqual(
+    results.variants.filter(({ steps }) => steps !== null).length,
+  );
+  for (const name of names) {
+    const trace = traceFromJson(readFileSync(join(folder, name), 'utf8'));
+    const scope = configure(spec, { variant: trace.variant ?? undefined, set: trace.parameters });
+    const { verdict } = await runInMacrotask(() => replayTrace(trace, scope));
+    expect.soft(verdict, `${spec.name}/${name}`).toBe('confirmed');
+  }
+}
+
+// Only the latest copy of a spec is searched. For today's catalogue, `.ci/run` does that.
+describe('with its own saved results', () => {
+  const later: Entry[] = [];
+
+  test.each(RELEASES)(
+    'the catalogue of %s passes',
+    { timeout: 3_600_000 },
+    async (release, commit, checks) => {
+      if (later.length === 0) later.push(...(await entriesOf(process.cwd())));
+      const entries = await entriesOf(catalogueOf(commit));
+      expect(entries.reduce((sum, entry) => sum + checksOf(entry), 0)).toBe(checks);
+      for (const entry of entries)
+        if (later.some((copy) => isRepeatedBy(entry, copy))) await expectReplays(entry);
+        else await expectPass(entry, release);
+      later.push(...entries);
+    },
+  );
+});

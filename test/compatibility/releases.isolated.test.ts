@@ -1,0 +1,129 @@
+/** Runs each frozen project with the present checker. To run only one, pass its folder to `-t`. */
+import { readdirSync, readFileSync, writeFileSync } from 'node:fs';
+import { join } from 'node:path';
+import { afterAll, beforeAll, describe, expect, test, vi } from 'vitest';
+import { type TestPostgres, testPostgres } from '../e2e/servers/test-postgres.ts';
+import { endServers, missingPostgres, missingRedis, redisServer } from '../support/servers.ts';
+import { jsonIn, projectOf, runCheck, runScript } from './projects.ts';
+import { type Check, RELEASES, type Release } from './releases.ts';
+
+const FROZEN = 'test/compatibility';
+
+async function expectCheck(project: string, [args, fields, ...texts]: Check, options = '') {
+  const report = await runCheck(project, `${args} ${options}`);
+  expect(report).toMatchObject(fields);
+  for (const text of texts) expect(report.out).toMatch(text);
+}
+
+async function expectOutput(project: string, line: string, code: number, text: string) {
+  expect(await runScript(project, line)).toMatchObject({
+    code,
+    out: expect.stringContaining(text),
+  });
+}
+
+function testResults(project: string, { isStrict, hasGuarantees, texts, rows }: Release['all']) {
+  test('--all accepts the saved traces, diagrams and results', async () => {
+    const options = `${isStrict ? '--strict' : ''} ${hasGuarantees ? '--output json=report.json' : ''}`;
+    const { code, out } = await runScript(project, `check --all ${options}`);
+    for (const text of texts) expect(out).toMatch(text);
+    if (rows)
+      expect(out.match(/(?<=^✓ ).* states/gm)?.map((row) => row.replace(/ +/g, ' '))).toEqual(rows);
+    if (hasGuarantees) expect(jsonIn(project, 'report.json').guarantees).toEqual([]);
+    expect(code, out).toBe(0);
+  });
+}
+
+function testReplays(project: string, traces: readonly string[]) {
+  test.each(traces)('the saved trace %s replays', (trace) =>
+    expectOutput(project, `replay counterexamples/${trace}.json`, 0, 'confirmed'),
+  );
+}
+
+function startServers(project: string) {
+  let postgres: TestPostgres;
+
+  beforeAll(async () => {
+    postgres = await testPostgres();
+    await postgres.seed(readFileSync(join(project, 'schema.sql'), 'utf8'));
+    vi.stubEnv('DATABASE_URL', postgres.url);
+    vi.stubEnv('REDIS_URL', `redis://127.0.0.1:${(await redisServer()).port}`);
+  });
+
+  afterAll(async () => {
+    vi.unstubAllEnvs();
+    await Promise.all([postgres.stop(), endServers()]);
+  });
+}
+
+/** The searches in a project's `--keep` file, without their times. */
+const keptIn = (project: string) =>
+  jsonIn(project, 'searches.json').searches.map(
+    ({ seconds, ...search }: { seconds: number }) => search,
+  );
+
+test('the table has every frozen project', () => {
+  const folders = readdirSync(FROZEN, { withFileTypes: true }).filter((entry) =>
+    entry.isDirectory(),
+  );
+  expect(Object.keys(RELEASES).sort()).toEqual(folders.map(({ name }) => name).sort());
+});
+
+describe.each(Object.entries(RELEASES))('%s', (name, release) => {
+  const {
+    all,
+    traces,
+    schedules,
+    weakenings = [],
+    disk = {},
+    keep,
+    checks = [],
+    commands = [],
+  } = release;
+  const project = projectOf(name);
+
+  if (schedules === undefined) testResults(project, all);
+  else
+    describe.skipIf(missingPostgres ?? missingRedis)('with PostgreSQL and Redis', () => {
+      startServers(project);
+      testResults(project, all);
+      testReplays(project, schedules);
+    });
+
+  testReplays(project, traces);
+
+  test.each(weakenings)(
+    'the saved guarantees of %s expose a weaker check',
+    async (spec, from, to, subject) => {
+      const copy = projectOf(name);
+      const file = join(copy, `specs/${spec}.ts`);
+      writeFileSync(file, readFileSync(file, 'utf8').replace(from, to));
+      const { code, out } = await runScript(copy, `check ${spec} --all --workers 1 --format json`);
+      expect(JSON.parse(out).guarantees).toMatchObject([
+        { text: expect.stringContaining(subject) },
+      ]);
+      expect(code).toBe(1);
+    },
+  );
+
+  test.each(Object.entries(disk))(
+    'the search in %s resumes or restarts, and says so',
+    (folder, check) =>
+      expectCheck(
+        project,
+        [...check, /restored|resumed|restarted|from scratch/i],
+        `--disk searches/${folder}`,
+      ),
+  );
+
+  if (keep)
+    test('--keep accepts the saved file, and the larger searches have the same results', async () => {
+      await expectCheck(project, keep.check, '--for 2m --keep searches.json');
+      if (keep.searches) expect(keptIn(project)).toMatchObject(keep.searches);
+      else expect(keptIn(project)).toEqual(keptIn(join(FROZEN, name)));
+    });
+
+  for (const check of checks) test(`check ${check[0]}`, () => expectCheck(project, check));
+
+  test.each(commands)('%s', (line, code, text) => expectOutput(project, line, code, text));
+});

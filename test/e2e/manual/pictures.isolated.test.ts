@@ -1,0 +1,79 @@
+/** Generates the pictures of the README and of the page on debugging, and tries that page's breakpoint. Vitest's `-u` rewrites the SVG files. */
+
+import { execFileSync } from 'node:child_process';
+import { existsSync, mkdtempSync, readFileSync, rmSync } from 'node:fs';
+import { join, resolve } from 'node:path';
+import { afterAll, beforeAll, expect, onTestFinished, test } from 'vitest';
+import { follow, pages, write } from '../../support/pages.ts';
+import { started } from '../../unit/commands/cli/started.ts';
+import {
+  chromiumPath,
+  isAt,
+  launched,
+  served,
+  watched,
+} from '../../unit/output/explorer/browser.ts';
+
+const project = resolve(mkdtempSync(join('test', '.docs-')));
+const TRACE = 'counterexamples/payment/one-charge';
+const tutorial = pages.get('docs/tutorials/debugging-a-counterexample.md') ?? '';
+
+beforeAll(async () => {
+  write(project, follow(tutorial.slice(0, tutorial.indexOf('## Confirm the fix'))).files);
+  await started(['payment', '--output', 'dot=graph.svg'], 'check', {}, project);
+});
+afterAll(() => rmSync(project, { recursive: true }));
+
+test.each([
+  [`${TRACE}.svg`, 'one-charge.svg'],
+  ['graph.svg', 'one-charge-graph.svg'],
+])('the manual shows %s as Holds draws it', async (file, image) => {
+  await expect(readFileSync(join(project, file), 'utf8')).toMatchFileSnapshot(
+    resolve('docs/images', image),
+  );
+});
+
+test('the README shows the graph that its command draws', async () => {
+  const [, trace = ''] = /replay -- (\S+) --output dot=/.exec(pages.get('README.md') ?? '') ?? [];
+  const file = join(project, 'readme.svg');
+  expect(await started([trace, '--output', `dot=${file}`], 'replay')).toMatchObject({ code: 0 });
+  // An edit that only moves a line of the model must not change the picture.
+  await expect(readFileSync(file, 'utf8').replaceAll(/(?<=\.ts):\d+/g, '')).toMatchFileSnapshot(
+    resolve('docs/images/decides-alone-graph.svg'),
+  );
+});
+
+/** A debugger that prints the bank's state at each stop. */
+const DEBUGGER = `data:text/javascript,
+  import { Session } from 'node:inspector';
+  const session = new Session();
+  session.connect();
+  session.post('Debugger.enable');
+  session.on('Debugger.paused', ({ params: { callFrames: [{ callFrameId }] } }) =>
+    session.post('Debugger.evaluateOnCallFrame', { callFrameId, expression: 'console.log(JSON.stringify(me))' }));`;
+
+test('a debugger stops in the handler of step 5', () => {
+  const args = ['--import', 'tsx', '--import', DEBUGGER, 'debug.ts'];
+  const out = execFileSync(process.execPath, args, { cwd: project, encoding: 'utf8' });
+  expect([...new Set(out.trim().split('\n'))]).toEqual(['{"charges":1,"seen":false}', 'VIOLATED']);
+});
+
+// Pixels differ between machines, so the screenshot is taken only if it has been deleted.
+test.skipIf(chromiumPath === undefined)(
+  'the explorer shows the state after step 3',
+  { tags: ['nightly'] },
+  async () => {
+    const browser = await launched();
+    onTestFinished(() => browser.close());
+    const { address, end } = await served([`${TRACE}.json`], project);
+    onTestFinished(end);
+    const { page } = await watched(browser, address);
+    await isAt(page, 'step 5 of 5');
+    await page.keyboard.press('ArrowLeft');
+    await page.keyboard.press('ArrowLeft');
+    await isAt(page, 'step 3 of 5');
+    expect(await page.locator('.states').textContent()).toMatch(/charges\s*1.*seen\s*false/s);
+    const path = 'docs/images/explorer.png';
+    if (!existsSync(path)) await page.screenshot({ path });
+  },
+);

@@ -1,0 +1,49 @@
+// Compares what the README says about the catalogue with the committed results, which `check --all` compares with real searches.
+import { readFileSync } from 'node:fs';
+import { assert, expect, test } from 'vitest';
+import { readResults } from '../../../checker/commands/result-files/results-json.ts';
+import type { Spec } from '../../../checker/language/spec/spec.ts';
+import { fencingSpec } from '../../../specs/fencing.ts';
+import { paxosSpec } from '../../../specs/paxos.ts';
+import { raftSpec } from '../../../specs/raft.ts';
+import { twoPhaseCommitSpec } from '../../../specs/two-phase-commit.ts';
+
+const readme = readFileSync('README.md', 'utf8');
+const results = readResults({ read: (path) => readFileSync(path, 'utf8') });
+
+function resultsOf({ name }: Spec) {
+  const found = results?.find(({ spec }) => spec === name);
+  assert(found, `results.json lacks ${name}`);
+  return found;
+}
+
+test('the report on Raft has the figures and properties of a real check', () => {
+  const { properties, variants } = resultsOf(raftSpec);
+  const holding = properties.filter(({ status }) => status === 'holds');
+  const report = [
+    ...holding.map(({ name }) => `✓ ${raftSpec.labels[name]}: ${name}`),
+    `✓ ${holding.length - 5} more properties; ${properties.length - holding.length} required situations reached; ${variants.length} planted bugs caught`,
+    'HOLDS  raft, within these bounds',
+  ];
+  const [, shown = ''] = /^```text\n(.*?)\n```$/ms.exec(readme) ?? [];
+  expect(shown.split('\n').filter((line) => !report.includes(line.trim()))).toEqual([]);
+});
+
+test.each([raftSpec, paxosSpec, twoPhaseCommitSpec, fencingSpec])(
+  'the counterexample of $name in the table violates the guarantee beside it',
+  (spec) => {
+    const row = readme.split('\n').find((line) => line.includes(`(specs/${spec.name}.ts)`));
+    const variant = resultsOf(spec).variants.find(({ name }) =>
+      row?.includes(`[${name}](counterexamples/${spec.name}/${name}.svg)`),
+    );
+    assert(variant, 'the row links to no variant');
+    expect(row).toContain(`${spec.labels[variant.violates]}: ${variant.violates} |`);
+  },
+);
+
+test('the count of states beside a command is that of its scope', () => {
+  const [, name, count] = /--scope '(.*)' +# breadth-first: (\S+) states/.exec(readme) ?? [];
+  const scope = resultsOf(raftSpec).scopes.find((one) => one.name === name);
+  assert(scope, 'the README names no scope of Raft');
+  expect(count).toBe(scope.states.toLocaleString('en-US'));
+});

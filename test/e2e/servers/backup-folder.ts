@@ -1,0 +1,31 @@
+import { spawn } from 'node:child_process';
+import { mkdtempSync, readdirSync, rmSync } from 'node:fs';
+import { tmpdir } from 'node:os';
+import { join } from 'node:path';
+import { text } from 'node:stream/consumers';
+import { beforeEach, vi } from 'vitest';
+
+/** Gives each test of a file its own temporary folder, in which Holds keeps its copies of the data. */
+export function backupFolder() {
+  const usual = tmpdir();
+  const folder = {
+    path: usual,
+    backups: () => readdirSync(folder.path).filter((name) => name.startsWith('holds-backup-')),
+    /** Resolves to the standard error of a check that gets a signal after this request, once its watchdog has ended too. */
+    cutShort(url: string, request: string, signal: string): Promise<string> {
+      const program = ['--import', 'tsx/esm', 'test/e2e/servers/cut-short.ts'];
+      // The loader keeps its cache in the usual folder.
+      const env = { ...process.env, TMPDIR: usual, BACKUPS: folder.path };
+      return text(spawn(process.execPath, [...program, url, request, signal], { env }).stderr);
+    },
+  };
+  beforeEach(() => {
+    folder.path = mkdtempSync(join(usual, 'holds-restoration-'));
+    vi.stubEnv('TMPDIR', folder.path);
+    return () => {
+      vi.unstubAllEnvs();
+      rmSync(folder.path, { recursive: true });
+    };
+  });
+  return folder;
+}

@@ -1,0 +1,285 @@
+import { spawn } from 'node:child_process';
+import { once } from 'node:events';
+import { createServer } from 'node:net';
+import { setTimeout } from 'node:timers/promises';
+import { Redis } from 'ioredis';
+import pg from 'pg';
+import { afterAll, test as anyTest, beforeAll, beforeEach, expect, onTestFinished } from 'vitest';
+import { postgres, redis } from '../../../checker/async/servers/server.ts';
+import {
+  endServers,
+  freePort,
+  missingPostgres,
+  missingRedis,
+  type RedisServer,
+  redisServer,
+} from '../../support/servers.ts';
+import { ByHand, refusalOf, type World } from './by-hand.ts';
+import { PASSWORD, type TestPostgres, testPostgres } from './test-postgres.ts';
+
+const test = anyTest.skipIf(missingPostgres ?? missingRedis);
+
+let db: TestPostgres;
+let cache: RedisServer;
+let redisUrl: string;
+
+beforeAll(async () => {
+  [db, cache] = await Promise.all([testPostgres(), redisServer({ appendonly: 'no', save: '' })]);
+  redisUrl = `redis://127.0.0.1:${cache.port}`;
+  await db.sql('postgres', 'CREATE DATABASE shop_latest');
+  await db.sql('shop_latest', 'CREATE TABLE notes (id int)');
+  await db.sql(
+    'postgres',
+    `CREATE ROLE plain LOGIN SUPERUSER PASSWORD '${PASSWORD}'; CREATE ROLE weak LOGIN PASSWORD '${PASSWORD}';
+      SET password_encryption = 'md5'; CREATE ROLE old LOGIN SUPERUSER PASSWORD '${PASSWORD}'`,
+  );
+});
+beforeEach(async () => {
+  await db.seed('CREATE TABLE notes (id int); INSERT INTO notes VALUES (1)');
+  cache.command('FLUSHALL');
+});
+afterAll(() => Promise.all([db.stop(), endServers()]));
+
+const notes = () => db.sql('app_test', 'TABLE notes');
+const redisWrites = () => /rdb_changes_since_last_save:\d+/.exec(cache.command('INFO'))?.[0];
+const writes = async () => [await db.nextTransactionId(), redisWrites()];
+
+/** Also checks that neither server was written to, and that the message has no password. */
+async function refusalWithoutWrite(world: World, code?: () => unknown): Promise<string> {
+  const before = await writes();
+  const message = await refusalOf(world, code);
+  expect(await writes()).toEqual(before);
+  expect(message).not.toMatch(/hush/);
+  return message;
+}
+
+function poolOf(url: string, more: pg.PoolConfig = {}): pg.Pool {
+  const pool = new pg.Pool({ connectionString: url, ...more }).on('error', () => undefined);
+  onTestFinished(() => void pool.end());
+  return pool;
+}
+
+function redisOf(url: string): Redis {
+  const client = new Redis(url).on('error', () => undefined);
+  onTestFinished(() => client.disconnect());
+  return client;
+}
+
+/** With `reset`, Holds writes nothing by itself, so any write would be the task's. */
+const unsaved = () => ({ db: postgres(db.url, { reset: () => undefined }) });
+
+test('the counters of writes notice an accepted check', async () => {
+  cache.command('SET', 'holds:test', '1');
+  const before = await writes();
+  expect(await refusalOf({ db: postgres(db.url), cache: redis(redisUrl) })).toBe('accepted');
+  for (const [index, count] of (await writes()).entries()) expect(count).not.toEqual(before[index]);
+});
+
+test('Holds rejects, without a write, a database without "test" in its name, whose reset is not called either', async () => {
+  const reset = () => db.sql('shop_latest', 'DROP TABLE notes');
+  const world = { db: postgres(db.urlOf('shop_latest'), { reset }) };
+  expect(await refusalWithoutWrite(world)).toContain('the word "test"');
+});
+
+test('Holds rejects, without a write, a database with many rows', async () => {
+  await db.seed('CREATE TABLE a AS SELECT generate_series(1, 6000); CREATE TABLE b AS TABLE a');
+  for (const options of [{}, { reset: () => db.seed('') }])
+    expect(await refusalWithoutWrite({ db: postgres(db.url, options) })).toContain(
+      'more than 10,000 rows',
+    );
+});
+
+test('Holds rejects, without a write, a database to which another program is connected', async () => {
+  const program = `new (require('pg').Client)(process.argv[1]).connect().then(() => console.log('in'))`;
+  const other = spawn(process.execPath, ['-e', program, db.url]);
+  onTestFinished(() => void other.kill());
+  await once(other.stdout, 'data');
+  expect(await refusalWithoutWrite({ db: postgres(db.url) })).toContain(
+    'connections that Holds cannot control',
+  );
+});
+
+test('Holds rejects, without a write, a role without the rights to restore it', async () => {
+  const world = { db: postgres(db.urlOf('app_test', 'weak')) };
+  expect(await refusalWithoutWrite(world)).toContain('may not set session_replication_role');
+  await db.sql('postgres', 'GRANT SET ON PARAMETER session_replication_role TO weak');
+  expect(await refusalWithoutWrite(world)).toContain('does not own public.notes');
+});
+
+test('Holds rejects, without a write, a Redis database with keys, and the PostgreSQL beside it', async () => {
+  cache.command('SET', 'customer', 'precious');
+  const world = { db: postgres(db.url), cache: redis(redisUrl) };
+  expect(await refusalWithoutWrite(world)).toContain('empty or has the key holds:test');
+});
+
+test('Holds rejects, without a write, a Redis user without the rights to restore it', async () => {
+  cache.command('ACL', 'SETUSER', 'weak', 'on', '>hush', '~*', '+@all', '-flushdb');
+  cache.command('SET', 'holds:test', '1');
+  const world = { cache: redis(redisUrl.replace('//', '//weak:hush@')) };
+  expect(await refusalWithoutWrite(world)).toContain('FLUSHDB command: NOPERM');
+});
+
+test('Holds rejects, without a write, a wrong password', async () => {
+  const world = { db: postgres(db.urlOf('app_test', 'postgres', 'hush')) };
+  expect(await refusalWithoutWrite(world)).toContain('password authentication failed');
+  const url = redisUrl.replace('//', '//holds:hush@');
+  expect(await refusalWithoutWrite({ cache: redis(url) })).toContain('WRONGPASS');
+});
+
+test.each(['new', 'open'])(
+  'Holds rejects, without a write, a database outside the world, on a connection that is %s',
+  async (age) => {
+    const [pool, client] = [poolOf(db.urlOf('shop_latest')), redisOf(redisUrl)];
+    if (age === 'open') await Promise.all([pool.query('SELECT 1'), client.ping()]);
+    const insert = () => pool.query('INSERT INTO notes VALUES (2)');
+    expect(await refusalWithoutWrite(unsaved(), insert)).toContain('to another database than db');
+    expect(await refusalWithoutWrite({}, insert)).toContain('not in the world');
+    expect(await refusalWithoutWrite({}, () => client.set('a', 1).catch(String))).toContain(
+      'not in the world',
+    );
+  },
+);
+
+test('Holds rejects, without a write, another database of a Redis server in the world', async () => {
+  const client = redisOf(`${redisUrl}/2`);
+  const world = { cache: redis(`${redisUrl}/1`) };
+  expect(await refusalWithoutWrite(world, () => client.multi().set('a', 1).exec())).toContain(
+    '/2, which is not in the world',
+  );
+});
+
+test('Holds rejects, without a write, a client that asks for TLS', async () => {
+  const pool = poolOf(db.url, { ssl: true });
+  expect(await refusalWithoutWrite(unsaved(), () => pool.query('DELETE FROM notes'))).toContain(
+    'TLS',
+  );
+});
+
+test('Holds rejects, without a write, statements and commands that reach beyond the database', async () => {
+  const pool = poolOf(db.url);
+  const alter = () => pool.query(`/* rotate */ ALTER ROLE weak PASSWORD 'hush'`);
+  expect(await refusalWithoutWrite(unsaved(), alter)).toContain('ann sends ALTER ROLE,');
+  cache.command('-n', '5', 'SET', 'customer', 'precious');
+  const client = redisOf(redisUrl);
+  const flush = () => client.multi().flushall().exec();
+  expect(await refusalWithoutWrite({ cache: redis(redisUrl) }, flush)).toContain(
+    'ann sends FLUSHALL,',
+  );
+});
+
+test.each(['postgres', 'old', 'plain'])('Holds logs in with the password of %s', async (user) => {
+  expect(await refusalOf({ db: postgres(db.urlOf('app_test', user)) })).toBe('accepted');
+});
+
+test('a role that owns the tables need not be a superuser', async () => {
+  await db.sql(
+    'app_test',
+    `CREATE ROLE owner LOGIN PASSWORD '${PASSWORD}'; GRANT SET ON PARAMETER session_replication_role TO owner;
+    GRANT USAGE ON SCHEMA public TO owner; ALTER TABLE notes OWNER TO owner`,
+  );
+  const url = db.urlOf('app_test', 'owner');
+  const pool = poolOf(url);
+  expect(await refusalOf({ db: postgres(url) }, () => pool.query('DELETE FROM notes'))).toBe(
+    'accepted',
+  );
+  expect(await notes()).toEqual([{ id: 1 }]);
+});
+
+test('the error of a reset is shown without passwords', async () => {
+  const reset = () => Promise.reject(new Error(`Command failed: psql ${db.url}`));
+  const message = await refusalWithoutWrite({ db: postgres(db.url, { reset }) });
+  expect(message).toContain('reset threw "Command failed: psql postgres://postgres:…@127.0.0.1');
+});
+
+test('Holds connects through a Unix socket', async () => {
+  const url = `postgres://postgres@/app_test?host=${db.host}&port=${db.port}`;
+  const world = { db: postgres(url) };
+  const pool = poolOf(url);
+  await pool.query('SELECT 1');
+  expect(await refusalOf(world, () => pool.query('DELETE FROM notes'))).toBe('accepted');
+  expect(await notes()).toEqual([{ id: 1 }]);
+});
+
+test('a server that is down, or of another kind', async () => {
+  const port = await freePort();
+  const world = { db: postgres(`postgres://me:hush@127.0.0.1:${port}/app_test`) };
+  expect(await refusalWithoutWrite(world)).toContain('cannot connect (ECONNREFUSED)');
+  const web = createServer((socket) => socket.resume().end('HTTP/1.1 400 Bad Request\r\n\r\n'));
+  await once(web.listen(port, '127.0.0.1'), 'listening');
+  onTestFinished(() => void web.close());
+  expect(await refusalWithoutWrite(world)).toContain('another protocol');
+});
+
+test('a server that restarts during a check', async () => {
+  const restarting = (world: World, server: () => Promise<void>) =>
+    ByHand.run(world, async ({ servers }) => {
+      await server();
+      await servers.advance();
+    });
+  await expect(restarting({ db: postgres(db.url) }, () => db.restart(0))).rejects.toThrow(
+    'lost its connection',
+  );
+  await expect(restarting({ cache: redis(redisUrl) }, cache.restart)).rejects.toThrow(
+    'lost its connection',
+  );
+});
+
+test.each(['CREATE TABLE more ()', 'SELECT migrate()'])(
+  '%s is reported as a change of the schema, and the rows are restored',
+  async (statement) => {
+    await db.sql(
+      'app_test',
+      `CREATE FUNCTION migrate() RETURNS void LANGUAGE sql AS 'CREATE TABLE more ()'`,
+    );
+    const pool = poolOf(db.url);
+    const change = () => pool.query(`${statement}; DELETE FROM notes`);
+    expect(await refusalOf({ db: postgres(db.url) }, change)).toContain('changed the schema');
+    expect(await notes()).toEqual([{ id: 1 }]);
+  },
+);
+
+test('a test that is wrapped in a transaction', async () => {
+  const pool = poolOf(db.url, { max: 1 });
+  await pool.query('BEGIN');
+  expect(await refusalWithoutWrite({ db: postgres(db.url) })).toContain('has an open transaction');
+  expect((await pool.query('ROLLBACK')).command).toBe('ROLLBACK');
+});
+
+async function otherCheck(ending: string) {
+  const program = ['--import', 'tsx/esm', 'test/e2e/servers/interrupted-check.ts'];
+  const child = spawn(process.execPath, [...program, db.url, redisUrl, ending], {
+    stdio: ['ignore', 'pipe', 'inherit'],
+  });
+  onTestFinished(() => void child.kill('SIGKILL'));
+  const ended = once(child, 'close');
+  await once(child.stdout, 'data');
+  return { child, ended };
+}
+
+test.each(['exit', 'SIGINT', 'SIGKILL'] as const)('nothing is left after %s', async (ending) => {
+  const { child, ended } = await otherCheck(ending);
+  if (ending !== 'exit') child.kill(ending);
+  expect(await ended).toEqual(ending === 'exit' ? [3, null] : [null, ending]);
+  await expect.poll(notes, { timeout: 20_000 }).toEqual([{ id: 1 }]);
+  await expect.poll(() => cache.command('DBSIZE').trim(), { timeout: 20_000 }).toBe('0');
+  const sessions = () =>
+    db.sql('postgres', "SELECT query FROM pg_stat_activity WHERE datname = 'app_test'");
+  await expect.poll(sessions, { timeout: 20_000 }).toEqual([]);
+  expect(await notes()).toEqual([{ id: 1 }]);
+});
+
+test.each([
+  ['PostgreSQL', () => postgres(db.url), { notes: [{ id: 1 }] }],
+  ['Redis', () => redis(redisUrl), {}],
+])(
+  'a check waits for another one on %s, whose Ctrl-C restores the data',
+  async (_, server, data) => {
+    const { child, ended } = await otherCheck('wait');
+    expect(await notes()).toHaveLength(2);
+    const view = ByHand.run({ one: server() }, ({ servers }) => servers.readData());
+    expect(await Promise.race([view, setTimeout(300, 'waiting')])).toBe('waiting');
+    child.kill('SIGINT');
+    expect(await ended).toEqual([null, 'SIGINT']);
+    expect(await view).toEqual({ one: data });
+  },
+);

@@ -1,0 +1,207 @@
+// Tiny protocols of one role with rounds, which the pair proof can decide. Some have a flaw that contradicts the order of rounds.
+import { Set } from 'immutable';
+import {
+  atMost,
+  type Context,
+  each,
+  eachPair,
+  eachStep,
+  invariant,
+  type ProcessId,
+  type Property,
+  reachable,
+  reachableStep,
+  remember,
+  type Spec,
+  spec,
+  vocabulary,
+} from '../../../../checker/index.ts';
+import type { ProtocolSubject } from '../../../../checker/language/model/subject.ts';
+import { type RandomSource, times } from '../random-source.ts';
+
+type Message = { readonly kind: 'a' | 'b'; readonly round: number };
+type Local = { readonly round: number; readonly x: number; readonly who: ProcessId | null };
+type Fact = { readonly by: ProcessId; readonly x: number };
+type Subject = ProtocolSubject<{ node: Local }, { readonly seen: Set<Fact> }>;
+
+/**
+ * `reads ahead`: a node reacts to a message of a later round without entering it. `falls back`: a step lowers the round. `forgets`: a crash
+ * does. `repeats`: a message does not tell in which round it was sent.
+ */
+type Flaw = 'reads ahead' | 'falls back' | 'forgets' | 'repeats' | undefined;
+
+/** Only a flawed step leads to this value of x, so a search that skips the step misses states. */
+const MARK = 3;
+
+const { role, protocol, step, sendAll, start, stop } = vocabulary<Message, 'node', string>();
+
+/** One entry of a role's table of steps. */
+const ruleOf = ({ below, oneIn, pick }: RandomSource, hasTimer: boolean) => ({
+  stays: oneIn(5),
+  raises: oneIn(5),
+  x: below(3),
+  remembers: oneIn(4),
+  to: below(4),
+  kind: pick('a', 'b'),
+  timers: hasTimer && oneIn(3) ? [oneIn(3) ? stop('t') : start('t', below(2))] : [],
+});
+
+const changedBy = (
+  rule: ReturnType<typeof ruleOf>,
+  local: Local,
+  from: ProcessId | null,
+): Local => ({
+  round: local.round + Number(rule.raises),
+  x: rule.raises ? rule.x : Math.max(local.x, rule.x),
+  who: rule.remembers ? from : local.who,
+});
+
+/** A function that returns no step, one or two, by the field x and a number below 4. */
+function reactionOf(random: RandomSource, idle: number, hasTimer: boolean, flaw: Flaw) {
+  const { below, oneIn } = random;
+  const table = times(16, () =>
+    times(below(100) < idle ? 0 : oneIn(8) ? 2 : 1, () => ruleOf(random, hasTimer)),
+  );
+  return (local: Local, { peers }: Context<'node'>, from: ProcessId | null = null, situation = 0) =>
+    table[4 * situation + local.x]!.map((rule) => {
+      const next = rule.stays ? local : changedBy(rule, local, from);
+      const receivers = [[], from ? [from] : peers, peers, next.who ? [next.who] : []][rule.to]!;
+      const round = flaw === 'repeats' && rule.kind === 'b' ? 0 : next.round;
+      return step(next, sendAll(receivers, { kind: rule.kind, round }), rule.timers);
+    });
+}
+
+function roleOf(random: RandomSource, count: number, flaw: Flaw) {
+  const { below, oneIn, pick } = random;
+  const hasTimer = count === 2 && oneIn(3);
+  const idle = (count === 2 && !hasTimer ? 45 : 65) + below(25);
+  const reaction = () => reactionOf(random, idle, hasTimer, flaw);
+  const handler = () => {
+    const react = reaction();
+    return (
+      local: Local,
+      { from, round }: Message & { from: ProcessId },
+      context: Context<'node'>,
+    ) => {
+      if (round > local.round && flaw === 'reads ahead' && local.x === 0)
+        return step({ ...local, x: MARK });
+      const own = round > local.round ? { round, x: 0, who: null } : local;
+      return react(own, context, from, 2 * Number(round < own.round) + Number(own.who === from));
+    };
+  };
+  const spontaneous = () => {
+    const react = reaction();
+    return (local: Local, context: Context<'node'>) => react(local, context);
+  };
+  const greeting = ({ peers }: Context<'node'>, round: number) =>
+    sendAll(peers, { kind: 'a', round });
+  const first: Local = { round: 0, x: 0, who: null };
+  const second = count === 2 && oneIn(6) && { ...first, round: below(2), x: 1 };
+  const raise = pick(0, 1, 1);
+  return role<Local>({
+    initial: (context) => (second ? [step(first), step(second, greeting(context, 0))] : first),
+    durable:
+      flaw === 'forgets'
+        ? ['x']
+        : pick<(keyof Local)[]>(['round'], ['round', 'x'], ['round', 'who']),
+    actions: {
+      go: spontaneous(),
+      begin: (local, context) =>
+        local.x === 0 &&
+        step(
+          { ...local, round: local.round + raise, x: 1 },
+          greeting(context, local.round + raise),
+        ),
+      fall: (local) =>
+        flaw === 'falls back' && local.round > 0 && step({ ...local, round: 0, x: MARK }),
+    },
+    on: { a: handler(), b: handler() },
+    ...(oneIn(4) && { recover: spontaneous() }),
+    ...(hasTimer && {
+      timers: { t: spontaneous() },
+      initialTimers: oneIn(2) ? { t: 1 } : {},
+      durableTimers: oneIn(2) ? ['t'] : [],
+    }),
+  });
+}
+
+function propertyOf({ below, pick }: RandomSource, name: string): Property<Subject> {
+  const condition = () => {
+    const [round, x] = [below(2), below(4)];
+    return (local: Local) => local.round === round && local.x === x;
+  };
+  const [first, second, third, facts] = [condition(), condition(), condition(), 1 + below(2)];
+  const cause = pick('act', 'deliver', 'crash', 'restart', 'timer');
+  return pick<() => Property<Subject>>(
+    () =>
+      invariant(
+        name,
+        each('node', (one, { world }) => !first(one) || world.history.seen.size < facts),
+      ),
+    () =>
+      invariant(
+        name,
+        eachPair('node', (one, other) => !first(one) || !second(other)),
+      ),
+    () =>
+      invariant(
+        name,
+        eachPair('node', (one, other, about) => !first(one) || other.who !== about.first),
+      ),
+    () => reachable(name, ({ node }) => node.some(first) && node.some(second) && node.some(third)),
+    () => reachable(name, ({ node }) => node.every(first)),
+    () => reachable(name, ({ node }, { isUp }) => node.some((one, id) => first(one) && !isUp(id))),
+    () =>
+      reachableStep(
+        name,
+        eachStep('node', (_, after, { kind }) => first(after) && kind === cause),
+      ),
+  )();
+}
+
+/** Often, only steps that leave their cells witness this. */
+const entersRound = reachableStep<Subject>(
+  'an action raises a round',
+  eachStep(
+    'node',
+    (before, after, { kind }) => kind === 'act' && after.round > before.round && before.x === 1,
+  ),
+);
+
+export function roundSpec(random: RandomSource): Spec {
+  const { oneIn, pick } = random;
+  const count = pick(2, 2, 3);
+  const flaw = oneIn(4) ? pick('reads ahead', 'falls back', 'forgets', 'repeats') : undefined;
+  const roles = { node: { count, symmetric: true, role: roleOf(random, count, flaw) } };
+  const noted = times(16, () => oneIn(4));
+  const model = remember(protocol({ name: 'rounds', roles: () => roles }), {
+    facts: { seen: Set<Fact>() },
+    by: {
+      node: (before, { x }, by) => ({
+        seen: before.x < x && noted[4 * before.x + x] === true && { by, x },
+      }),
+    },
+  });
+  const crash = pick<number | 'unlimited'>(0, 1, count === 2 ? 2 : 0, 'unlimited');
+  const maxRound = atMost<Subject, 'node'>(
+    count === 2 ? pick(1, 1, 2) : 1,
+    'node',
+    ({ round }) => round,
+  );
+  return spec<Subject, unknown, string>(model, {
+    about: 'a tiny protocol with rounds',
+    properties: [...times(5, (index) => propertyOf(random, `p${index}`)), entersRound],
+    network: 'any',
+    faults: {
+      crash,
+      restart: pick(0, 1, crash, crash, crash),
+      tornWrite: pick(0, 1, crash),
+      diskLoss: pick(0, 0, 0, 0, 0, 0, 0, 1),
+    },
+    // The first measure is then seldom an order.
+    bounds: {
+      ...(oneIn(5) && { maxX: atMost<Subject, 'node'>(MARK, 'node', ({ x }) => x) }),
+      maxRound,
+    },
+  });
+}

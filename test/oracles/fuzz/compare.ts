@@ -1,0 +1,66 @@
+import { hasAnyNetwork } from '../../../checker/language/spec/any-network.ts';
+import { configure } from '../../../checker/language/spec/configuration.ts';
+import { compareAnyNetwork } from './any-network/compare.ts';
+import { differencesOf } from './differences.ts';
+import type { Family } from './families.ts';
+import { Oracle } from './oracle.ts';
+import { createRandomSource } from './random-source.ts';
+import { drawThreads, drawTrial, drawWalks, runTrial, type Trial } from './trial.ts';
+
+/** One model in this many is also searched by random walks, or by several threads. */
+const WALKS_EVERY = 4;
+const THREADS_EVERY = 5;
+
+const drawsFor = ({ trials }: Family, seed: number) => [
+  ...Array.from({ length: trials }, () => drawTrial),
+  ...((seed + 1) % WALKS_EVERY === 0 ? [drawWalks] : []),
+  ...(seed % THREADS_EVERY === 1 ? [drawThreads] : []),
+];
+
+export interface Comparison {
+  /** The number of searches by the fast engine; 0 if the model was skipped because of its size. */
+  readonly searches: number;
+  /** The report on the first search that differs from the oracle, if one does. */
+  readonly difference?: string;
+}
+
+/** Draws the model of a family for a seed, and compares searches of it with the oracle. The result depends on nothing else. */
+export async function compare(family: Family, seed: number): Promise<Comparison> {
+  const random = createRandomSource(seed);
+  const report = (lines: readonly string[]) =>
+    [
+      `The model of the family ${family.name} with the seed ${seed} differs:`,
+      ...lines,
+      `To repeat it: npm run fuzz -- --family ${family.name} --from ${seed} --seeds 1`,
+    ].join('\n  ');
+  let searches = 0;
+  let trial: Trial | undefined;
+  try {
+    await family.crossCheck?.(createRandomSource(seed));
+    const configuration = configure(family.draw(random));
+    if (hasAnyNetwork(configuration, configuration.parameters)) {
+      const differences = compareAnyNetwork(configuration, random);
+      if (differences?.length) return { searches: 1, difference: report(differences) };
+      return { searches: differences === undefined ? 0 : 1 };
+    }
+    const oracle = Oracle.of(configuration);
+    if (oracle === undefined) return { searches };
+    for (const draw of drawsFor(family, seed)) {
+      trial = draw(random, configuration, oracle);
+      searches++;
+      const differences = differencesOf(trial, await runTrial(trial), oracle);
+      if (differences.length > 0)
+        return { searches, difference: report([...differences, ...settingsOf(trial)]) };
+    }
+    return { searches };
+  } catch (error) {
+    const thrown = error instanceof Error ? (error.stack ?? error.message) : String(error);
+    return { searches, difference: report([thrown, ...(trial ? settingsOf(trial) : [])]) };
+  }
+}
+
+const settingsOf = ({ configuration, options, disk, sizeLimits }: Trial): readonly string[] => [
+  `Properties: ${configuration.properties.map(({ name }) => name).join(', ') || 'none'}`,
+  `Options: ${JSON.stringify({ ...options, disk })}`,
+  `Size limits: ${JSON.stringify(sizeLimits)}`,
+];

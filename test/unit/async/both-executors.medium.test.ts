@@ -1,0 +1,107 @@
+import assert from 'node:assert';
+import { join } from 'node:path';
+import { Set as Tags } from 'immutable';
+import { describe, expect, test } from 'vitest';
+import { check } from '../../../checker/commands/library/check.ts';
+import { inEveryOrder, invariant, spec } from '../../../checker/index.ts';
+
+class Store {
+  value = '';
+  async get() {
+    return this.value;
+  }
+  async set(value: string) {
+    this.value = value;
+  }
+  size() {
+    return this.value.length;
+  }
+}
+
+class InvalidName extends TypeError {}
+
+type Client = Pick<Store, 'get' | 'set'>;
+const imported = { size: () => 0 };
+
+const fail = (error: unknown): never => {
+  throw error;
+};
+
+describe.each(['snapshotted', 'live'])('%s fakes', (form) => {
+  async function verdictOf(code: (store: Client) => unknown, set = {}, replaces = {}) {
+    const runs = {
+      a: ({ store }: { store: Client }) => store.set('x').then(() => code(store)),
+      b: ({ store }: { store: Client }) => store.get(),
+    };
+    const about = 'one program';
+    const goesOn = ({ store }: { store: { value: string } }) => store.value !== 'gave up';
+    const live = () =>
+      inEveryOrder({ name: form, world: () => ({ store: new Store() }), runs, replaces });
+    const snapshotted = () =>
+      inEveryOrder({ name: form, world: { store: new Store() }, runs, replaces });
+    const { outcome, diagnostics } = await check(
+      form === 'live'
+        ? spec(live(), { about, properties: [invariant('never gives up', goesOn)] })
+        : spec(snapshotted(), { about, properties: [invariant('never gives up', goesOn)] }),
+      { set },
+    );
+    const warnings = diagnostics.filter(({ severity }) => severity !== 'note');
+    return [outcome, ...warnings.map(({ code, subject }) => `${code}: ${subject}`)];
+  }
+
+  test.each<readonly [string, () => unknown]>([
+    ['with new', () => fail(new TypeError("Cannot read properties of null (reading 'name')"))],
+    ['without new', () => fail(TypeError('name must be unused'))],
+    ['of an older subclass', () => fail(new InvalidName('name must be unused'))],
+    ['of a new subclass', () => fail(new (class extends TypeError {})('name must be unused'))],
+  ])('a TypeError that the code constructs %s is a warning', async (_, code) => {
+    expect(await verdictOf(code)).toEqual(['holds', 'task-throws: a']);
+  });
+
+  test.each<readonly [string, () => unknown]>([
+    ['JavaScript', () => JSON.parse('null').name],
+    ['a built-in function', () => BigInt(JSON.parse('null'))],
+    ['Node.js', () => join(JSON.parse('1'))],
+    ['a package', () => Tags(JSON.parse('1'))],
+    ['an assertion', () => assert(false)],
+  ])('an error of %s is a violation', async (_, code) => {
+    expect(await verdictOf(code)).toEqual(['violated']);
+  });
+
+  test('a timeout that never fires first is a warning, and a pause explores it', async () => {
+    const readOrGiveUp = async (store: Client) => {
+      const timeout = new Promise((resolve) => setTimeout(resolve, 100, 'gave up'));
+      await store.set(String(await Promise.race([store.get(), timeout])));
+    };
+    expect(await verdictOf(readOrGiveUp)).toEqual(['holds', 'timer-never-first: a']);
+    expect(await verdictOf(readOrGiveUp, { pause: 1 })).toEqual(['violated']);
+  });
+
+  test('a member that the fake lacks is a warning', async () => {
+    expect(await verdictOf((store) => Reflect.get(store, 'flush')?.())).toEqual([
+      'holds',
+      'missing-fake-member: store.flush',
+    ]);
+  });
+
+  test('a synchronous method of a replaced object is a warning', async () => {
+    expect(await verdictOf(() => imported.size(), {}, { store: imported })).toEqual([
+      'holds',
+      'synchronous-method-replaced: store.size',
+    ]);
+  });
+});
+
+test('an empty schedule is rejected', () => {
+  const world = () => ({ store: new Store() });
+  const model = inEveryOrder({ name: 'empty', world, runs: { a: ({ store }) => store.get() } });
+  const empty = spec(model, { about: 'one read', properties: [] });
+  return expect(check(empty, { schedule: [] })).rejects.toThrow('empty: the schedule is empty');
+});
+
+test('the watched TypeError behaves like the original', () => {
+  const error = new TypeError('mine', { cause: 1 });
+  expect([error.constructor, error.cause]).toEqual([TypeError, 1]);
+  expect(error.stack?.split('\n')[1]).toContain('both-executors.medium.test.ts');
+  expect(() => JSON.parse('null').name).toThrow(TypeError);
+});

@@ -1,0 +1,216 @@
+import { setTimeout as sleep } from 'node:timers/promises';
+import { describe, expect, test } from 'vitest';
+import { check } from '../../../checker/commands/library/check.ts';
+import { inEveryOrder, invariant, type SubjectOf, spec } from '../../../checker/index.ts';
+
+class Store {
+  log: string[] = [];
+  leaseEnd = 0;
+
+  async append(entry: string) {
+    this.log.push(entry);
+  }
+  write(entry: string) {
+    this.log.push(entry);
+  }
+  async add(entry: string) {
+    if (!this.log.includes(entry)) this.log.push(entry);
+  }
+  async size() {
+    return this.log.length;
+  }
+  async tryLease() {
+    if (Date.now() < this.leaseEnd) return false;
+    this.leaseEnd = Date.now() + 10_000;
+    return true;
+  }
+  async awaitLease() {
+    if (!(await this.tryLease())) await new Promise(() => {});
+  }
+}
+
+type Client = Omit<Store, 'log' | 'leaseEnd' | 'write'> & { write(entry: string): unknown };
+type Task = (world: { store: Client }) => unknown;
+
+/** Checks an invariant of the log, and returns the outcome followed by the codes of the warnings. */
+async function verdictOf(
+  runs: Record<string, Task>,
+  holds: (log: readonly string[]) => boolean,
+  set = {},
+) {
+  const model = inEveryOrder({ name: 'log', world: { store: new Store() }, runs });
+  const properties = [
+    invariant<SubjectOf<typeof model>>('the log', ({ store }) => holds(store.log)),
+  ];
+  const { outcome, diagnostics } = await check(spec(model, { about: 'a log', properties }), {
+    set,
+  });
+  const warnings = diagnostics.filter(
+    ({ severity, code }) => severity === 'warning' && /task|timer|clock|requests|calls/.test(code),
+  );
+  return [outcome, ...(outcome === 'holds' ? warnings.map(({ code }) => code) : [])];
+}
+
+const hasOneKey = (log: readonly string[]) => new Set(log).size < 2;
+const isShort = (log: readonly string[]) => log.length < 2;
+const addsKey = ({ store }: { store: Client }) => store.add(`key ${Date.now()}`);
+const RESTART = { crash: 1, restart: 1 };
+
+describe('time', () => {
+  test.each([
+    ['milliseconds', 1, RESTART],
+    ['seconds', 1000, RESTART],
+    ['seconds', 1000, { duplication: 1 }],
+  ])('a key in %s (%i ms) differs in a second attempt: %o', async (_, unit, faults) => {
+    const a: Task = ({ store }) => store.append(`key ${Math.floor(Date.now() / unit)}`);
+    expect(await verdictOf({ a }, hasOneKey, faults)).toEqual(['violated']);
+  });
+
+  test('time passes for a blocked request, exactly until it can continue', async () => {
+    const a: Task = async ({ store }) => {
+      const start = Date.now();
+      await store.awaitLease();
+      await store.awaitLease();
+      await store.append(`${Date.now() - start}`);
+    };
+    expect(await verdictOf({ a }, (log) => log[0] !== '10000')).toEqual(['violated']);
+  });
+
+  test('a race behind a short sleep is warned of, and found with a pause', async () => {
+    const a: Task = async ({ store }) => (await store.size()) === 0 && store.append('x');
+    const b: Task = (world) => sleep(20).then(() => a(world));
+    expect(await verdictOf({ a, b }, isShort)).toEqual(['holds', 'timer-never-first']);
+    expect(await verdictOf({ a, b }, isShort, { pause: 1 })).toEqual(['violated']);
+  });
+});
+
+describe('the clock', () => {
+  test.each<readonly [string, Record<string, Task>]>([
+    ['a key that two tasks make', { a: addsKey, b: addsKey }],
+    ['a key that a task makes twice', { a: (world) => addsKey(world).then(() => addsKey(world)) }],
+    [
+      'a deadline',
+      {
+        async a({ store }) {
+          const deadline = Date.now() + 500;
+          await store.append('tried');
+          if (Date.now() > deadline) await store.append('tried again');
+        },
+      },
+    ],
+  ])('the clock that stands still in %s is warned of, and moves with a pause', async (_, runs) => {
+    expect(new Set(await verdictOf(runs, isShort))).toEqual(
+      new Set(['holds', 'clock-stands-still']),
+    );
+    expect(await verdictOf(runs, isShort, { pause: 1 })).toEqual(['violated']);
+  });
+
+  test('the warning stands if only one scope has it, unless another has pauses', async () => {
+    const a: Task = (world) => addsKey(world).catch(() => addsKey(world));
+    const model = inEveryOrder({ name: 'log', world: { store: new Store() }, runs: { a } });
+    const isWarnedOf = async (first: { pause: number }) => {
+      const scopes = { first, lossy: { loss: 1 } };
+      const { diagnostics } = await check(
+        spec(model, { about: 'a retry', scopes, properties: [] }),
+      );
+      return diagnostics.some(({ code }) => code === 'clock-stands-still');
+    };
+    expect([await isWarnedOf({ pause: 0 }), await isWarnedOf({ pause: 1 })]).toEqual([true, false]);
+  });
+
+  test('timestamps that are only stored or returned are not warned of', async () => {
+    const a: Task = async ({ store }) => {
+      await store.append(`began ${Date.now()}`);
+      await store.append(`ended ${new Date().toISOString()}`);
+      return (await store.tryLease()) && new Date();
+    };
+    expect(await verdictOf({ a, b: a }, (log) => log.length < 5)).toEqual(['holds']);
+  });
+
+  test('a heartbeat that uses up the bound is warned of', async () => {
+    const beat: Task = () => void setInterval(() => {}, 1000);
+    const a: Task = ({ store }) => sleep(60_000).then(() => store.append('x'));
+    expect(await verdictOf({ a, beat }, (log) => log.length === 0)).toEqual([
+      'holds',
+      'task-cut-off',
+    ]);
+  });
+});
+
+describe('faults', () => {
+  test('a request that timed out can take effect after later ones', async () => {
+    const a: Task = async ({ store }) => {
+      await store.append('first').catch(() => {});
+      await store.append('second');
+    };
+    expect(await verdictOf({ a }, (log) => log[1] !== 'first', { loss: 1 })).toEqual(['violated']);
+  });
+
+  test('a pause can fall between an effect and its response', async () => {
+    const a: Task = async ({ store }) => (await store.tryLease()) && store.append(`${Date.now()}`);
+    const areApart = ([one, other]: readonly string[]) => other === undefined || one !== other;
+    expect(await verdictOf({ a, b: a }, areApart, { pause: 1 })).toEqual(['violated']);
+  });
+
+  test('a pause can end after a lease, but before a later deadline', async () => {
+    const a: Task = async ({ store }) => {
+      const deadline = Date.now() + 30_000;
+      const isFree = (await store.tryLease()) && (await store.size()) === 0;
+      if (isFree) await store.append('x');
+      if (isFree && Date.now() < deadline) await store.append('in time');
+    };
+    const isOnce = (log: readonly string[]) => log.filter((one) => one === 'in time').length < 2;
+    expect(await verdictOf({ a, b: a }, isOnce, { pause: 1 })).toEqual(['violated']);
+  });
+
+  test('results stay visible after a crash and a restart', async () => {
+    const server = ({ store }: { store: Client }) => {
+      let isTaken = false;
+      const take = async () => {
+        const isFree = (await store.size()) === 0 && !isTaken;
+        isTaken = true;
+        void store.append('taken');
+        return isFree;
+      };
+      return { ann: take, bob: take };
+    };
+    const seats = spec(
+      inEveryOrder({ name: 'seats', world: { store: new Store() }, runs: { server } }),
+      {
+        about: 'a server that responds before it writes',
+        properties: [
+          invariant('one seat', ({ server: { ann, bob } }) => !ann?.result || !bob?.result),
+        ],
+      },
+    );
+    expect((await check(seats)).outcome).toBe('holds');
+    expect((await check(seats, { set: RESTART })).outcome).toBe('violated');
+  });
+});
+
+describe('parallel requests', () => {
+  const inParallel =
+    (length: number): Task =>
+    ({ store }) =>
+      Promise.all(Array.from({ length }, () => store.append('x')));
+
+  test('many are explored with fewer preemptions, and a warning', async () => {
+    expect(await verdictOf({ a: inParallel(25) }, hasOneKey)).toEqual([
+      'holds',
+      'many-parallel-requests',
+    ]);
+  });
+
+  test('synchronous calls stay in order, unless the code waits for them', async () => {
+    const isInOrder = (log: readonly string[]) => log[0] !== 'second';
+    const ignoring: Task = ({ store }) => void ['first', 'second'].map((one) => store.write(one));
+    const waiting: Task = ({ store }) =>
+      Promise.all(['first', 'second'].map((one) => store.write(one)));
+    expect(await verdictOf({ a: ignoring }, isInOrder)).toEqual(['holds', 'synchronous-calls']);
+    expect(await verdictOf({ a: waiting }, isInOrder)).toEqual(['violated']);
+  });
+
+  test('a thousand are rejected', async () => {
+    await expect(verdictOf({ a: inParallel(1000) }, hasOneKey)).rejects.toThrow('1000 requests');
+  });
+});

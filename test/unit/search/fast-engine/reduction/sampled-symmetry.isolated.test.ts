@@ -1,0 +1,74 @@
+import { Map } from 'immutable';
+import { expect, test } from 'vitest';
+import { check as checkInLibrary } from '../../../../../checker/commands/library/check.ts';
+import {
+  behaviour,
+  forEach,
+  invariant,
+  type ProcessId,
+  processes,
+  spec,
+  system,
+} from '../../../../../checker/index.ts';
+import { run } from '../../../commands/cli/fake-io.ts';
+
+type Laps = Map<ProcessId, number>;
+
+const all = processes('runner', 4);
+const total = (laps: Laps) => laps.reduce((sum, one) => sum + one, 0);
+
+/** Each step reads the whole state, so that no call repeats. */
+const race = (most: number, rests: (laps: Laps, me: ProcessId) => boolean = () => false) =>
+  spec(
+    system({
+      name: 'race',
+      define: () =>
+        behaviour(
+          { laps: Map(all.map((one): [ProcessId, number] => [one, 0])) },
+          {
+            run: forEach(
+              all,
+              ({ laps }, me) =>
+                total(laps) < 4 * most &&
+                laps.get(me)! < most && { laps: laps.set(me, laps.get(me)! + 1) },
+            ),
+            rest: forEach(all, ({ laps }, me) => rests(laps, me) && { laps: laps.set(me, 0) }),
+          },
+          { symmetric: [all] },
+        ),
+    }),
+    { about: 'a race', properties: [invariant('it counts', ({ laps }) => laps.size === 4)] },
+  );
+
+const symmetryOf = async (most: number, ...options: string[]) => {
+  const { out } = await run(['check', 'race', '--format', 'json', ...options], [race(most)]);
+  return JSON.parse(out).symmetry;
+};
+
+test('beyond the budget, a second search completes the proof if there are few states', async () => {
+  expect(await symmetryOf(9)).toEqual({ group: 24, unreduced: 10 ** 4, isProven: true });
+});
+
+test('otherwise the report and the library say that symmetry was sampled', async () => {
+  const { out } = await run(['check', 'race'], [race(21)]);
+  expect(out).toContain('\n  Symmetry was tested on a sample of the states.');
+  expect(await checkInLibrary(race(21))).toMatchObject({
+    ...{ outcome: 'holds', states: 12_650 },
+    notes: [expect.stringContaining("symmetry: 'prove'")],
+  });
+});
+
+test('a rare asymmetric action is rejected late in a large search', async () => {
+  const rests = (laps: Laps, me: ProcessId) => total(laps) === 83 && me === all[0];
+  await expect(checkInLibrary(race(21, rests))).rejects.toThrow('race: action "rest" treats');
+});
+
+test('prove finds an asymmetry that the sample misses, and --all uses it', async () => {
+  const isOdd = (laps: Laps) => laps.valueSeq().sort().join() === '3,5,7,20';
+  const rests = (laps: Laps, me: ProcessId) => total(laps) > 8 && !(isOdd(laps) && me === all[0]);
+  const odd = race(21, rests);
+  expect((await checkInLibrary(odd)).notes).toHaveLength(1);
+  await expect(checkInLibrary(odd, { symmetry: 'prove' })).rejects.toThrow('"rest" treats');
+  const { out, err } = await run(['check', '--all'], [odd]);
+  expect(out + err).toContain('"rest" treats');
+});
