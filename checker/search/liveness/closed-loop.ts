@@ -79,11 +79,16 @@ function schedulerAround(
     counter.count(Int32Array.from(states), (edge) => moves.has(edge));
     const [starved] = counter.unfairClasses;
     if (starved === undefined) return { moves, outcomes };
-    addPath(
+    const detour = paths.pathFrom(
       start,
+      anywhere,
       (edge) =>
         classesOfEdge(graph, fairness, edge).includes(starved) ||
         isTriviallyFair(fairness, starved, positionsMovedBy(graph, edge)),
     );
+    add(start, detour);
+    // Outcomes are led to the nearest of `states`, so each of those must lead back to the cycle.
+    const end = endOf(graph, detour);
+    if (end !== start) addPath(end, (_, target) => target === start);
   }
 }

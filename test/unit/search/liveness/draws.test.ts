@@ -9,6 +9,7 @@ import {
 } from '../../../../checker/index.ts';
 import { drawsOf } from '../../../../checker/search/liveness/draws.ts';
 import { searchSpec } from '../search-spec.ts';
+import { fairDetour } from './cases/fair-detour.ts';
 import { GOAL, type Table, walk, walkSpec } from './random-walks.ts';
 
 // biome-ignore format: one case on each line
@@ -32,6 +33,10 @@ test('a random walk finds a closed loop, and passes the unlucky one before it', 
   const declared = walkSpec([[[1, 2]], [[0]], [[3, 4]], [[2]], [[2]]]);
   const { path } = (await searchSpec(declared, { strategy: 'random' })).properties[0]!;
   expect([path?.loop, path?.steps.length, path?.otherDraws?.length]).toEqual([1, 3, 2]);
+});
+
+test('a detour for strong fairness leads back to the closed loop', async () => {
+  expect((await searchSpec(fairDetour)).outcome).toBe('violated');
 });
 
 const afterStart: typeof eventually = (name, goal, options) =>
