@@ -4,24 +4,13 @@ import { join, resolve } from 'node:path';
 import { describe, expect, test } from 'vitest';
 import { configure } from '../../checker/language/spec/configuration.ts';
 import { scopesOf } from '../../checker/language/spec/scopes.ts';
-import type { Selection } from '../../checker/language/spec/selection.ts';
 import type { Spec } from '../../checker/language/spec/spec.ts';
-import { checkConfiguration } from '../../checker/search/check.ts';
 import { fencingSpec } from '../../specs/fencing.ts';
 import { paxosSpec } from '../../specs/paxos.ts';
 import { raftSpec } from '../../specs/raft.ts';
 import { twoPhaseCommitSpec } from '../../specs/two-phase-commit.ts';
-import { searching } from '../oracles/reference/agreement.ts';
 import { folder, started } from '../unit/commands/cli/started.ts';
-
-/** The labels of the violated properties, in a search for only one. */
-async function violations(spec: Spec, label: string, selection: Partial<Selection>) {
-  const configuration = configure(spec, { ...selection, selectedProperties: [label] });
-  const result = await checkConfiguration(configuration, searching('bfs', { symmetry: true }));
-  return result.properties
-    .filter(({ status }) => status === 'violated')
-    .map(({ name }) => spec.labels[name]);
-}
+import { violations } from './violations.ts';
 
 /** The results of a spec's properties in a scope, after a string in its model has been replaced. */
 async function propertiesWith(name: string, right: string, wrong: string, scope: string) {
@@ -133,13 +122,4 @@ test('a lemma of raft fails if a server acknowledges a stale request whose entri
       status: 'violated',
     }),
   );
-});
-
-test('the bug of figure 8 loses a committed entry under any network', {
-  tags: ['nightly'],
-}, async () => {
-  const selection = { scope: 'deep any network', variant: 'commits-earlier-terms' };
-  expect(await violations(raftSpec, 'Leader Completeness', selection)).toEqual([
-    'Leader Completeness',
-  ]);
 });

@@ -1,13 +1,9 @@
 import { describe, expect, test } from 'vitest';
-import { eventually, leadsTo, strong, weak } from '../../checker/index.ts';
+import { eventually, strong, weak } from '../../checker/index.ts';
 import type { ParameterValue } from '../../checker/language/model/parameters.ts';
-import type {
-  ProtocolSubject,
-  Subject,
-  SystemSubject,
-} from '../../checker/language/model/subject.ts';
+import type { ProtocolSubject, Subject } from '../../checker/language/model/subject.ts';
 import type { Property } from '../../checker/language/property/property.ts';
-import { type Configuration, configure } from '../../checker/language/spec/configuration.ts';
+import { configure } from '../../checker/language/spec/configuration.ts';
 import type { Spec } from '../../checker/language/spec/spec.ts';
 import { checkConfiguration } from '../../checker/search/check.ts';
 import type { Server } from '../../models/raft.ts';
@@ -17,41 +13,8 @@ import { sagaChoreographySpec } from '../../specs/saga-choreography.ts';
 import { sagaOrchestrationProgressSpec } from '../../specs/saga-orchestration-progress.ts';
 import { threePhaseCommitSpec } from '../../specs/three-phase-commit.ts';
 import { twoPhaseCommitSpec } from '../../specs/two-phase-commit.ts';
-import { twoPhaseCommitSpec as plainTwoPhaseCommitSpec } from '../bench/models/two-phase-commit.ts';
 import { searching } from '../oracles/reference/agreement.ts';
-
-/** A configuration with other properties, which must belong to its model. */
-const asking = (configuration: Configuration, ...properties: readonly object[]): Configuration => ({
-  ...configuration,
-  properties: properties as Property<Subject>[],
-});
-
-interface Commit {
-  readonly tm: string;
-  readonly rm: { every(is: (at: string) => boolean): boolean };
-}
-
-test('two-phase commit of seven managers, of 296,448 states, ends under fairness', {
-  tags: ['nightly'],
-}, async () => {
-  const isDone = ({ rm }: Commit) => rm.every((at) => at === 'committed' || at === 'aborted');
-  const messages = weak('receivesCommit', 'receivesAbort');
-  const result = await checkConfiguration(
-    asking(
-      configure(plainTwoPhaseCommitSpec, { set: { managers: 7 } }),
-      eventually<SystemSubject<Commit>>('all are told', isDone, {
-        fairness: [messages, weak('tmAborts')],
-      }),
-      leadsTo<SystemSubject<Commit>>('a decision is heard', ({ tm }) => tm !== 'init', isDone, {
-        fairness: messages,
-      }),
-      eventually<SystemSubject<Commit>>('all are told, somehow', isDone, { fairness: messages }),
-    ),
-    searching('bfs'),
-  );
-  expect(result).toMatchObject({ states: 296_448, complete: true });
-  expect(result.properties.map(({ status }) => status)).toEqual(['holds', 'holds', 'violated']);
-});
+import { asking } from './asking.ts';
 
 test('that Raft elects a leader is not decided within bounded terms, in 3,028 states', async () => {
   const elected = eventually<ProtocolSubject<{ server: Server }, unknown>>(

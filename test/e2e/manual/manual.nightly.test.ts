@@ -40,7 +40,7 @@ const SKIPPED: readonly (readonly [RegExp, string])[] = [
     /^npx vitest /,
     'it needs Vitest and PostgreSQL; reexecution/tutorial.nightly.test.ts runs that test',
   ],
-  [/^npx jest /, 'it needs a project with Jest, which package.isolated.test.ts has'],
+  [/^npx jest /, 'it needs a project with Jest, which package.nightly.test.ts has'],
 ];
 
 /** Replaces placeholders by the first example, and long time budgets by short ones. */

@@ -1,28 +1,15 @@
 /** Generates the pictures of the README and of the page on debugging, and tries that page's breakpoint. Vitest's `-u` rewrites the SVG files. */
 
 import { execFileSync } from 'node:child_process';
-import { existsSync, mkdtempSync, readFileSync, rmSync } from 'node:fs';
+import { readFileSync } from 'node:fs';
 import { join, resolve } from 'node:path';
-import { afterAll, beforeAll, expect, onTestFinished, test } from 'vitest';
-import { follow, pages, write } from '../../support/pages.ts';
+import { afterAll, beforeAll, expect, test } from 'vitest';
+import { pages } from '../../support/pages.ts';
 import { started } from '../../unit/commands/cli/started.ts';
-import {
-  chromiumPath,
-  isAt,
-  launched,
-  served,
-  watched,
-} from '../../unit/output/explorer/browser.ts';
+import { checkPayment, project, removeProject, TRACE } from './payment-project.ts';
 
-const project = resolve(mkdtempSync(join('test', '.docs-')));
-const TRACE = 'counterexamples/payment/one-charge';
-const tutorial = pages.get('docs/tutorials/debugging-a-counterexample.md') ?? '';
-
-beforeAll(async () => {
-  write(project, follow(tutorial.slice(0, tutorial.indexOf('## Confirm the fix'))).files);
-  await started(['payment', '--output', 'dot=graph.svg'], 'check', {}, project);
-});
-afterAll(() => rmSync(project, { recursive: true }));
+beforeAll(checkPayment);
+afterAll(removeProject);
 
 test.each([
   [`${TRACE}.svg`, 'one-charge.svg'],
@@ -57,23 +44,3 @@ test('a debugger stops in the handler of step 5', () => {
   const out = execFileSync(process.execPath, args, { cwd: project, encoding: 'utf8' });
   expect([...new Set(out.trim().split('\n'))]).toEqual(['{"charges":1,"seen":false}', 'VIOLATED']);
 });
-
-// Pixels differ between machines, so the screenshot is taken only if it has been deleted.
-test.skipIf(chromiumPath === undefined)(
-  'the explorer shows the state after step 3',
-  { tags: ['nightly'] },
-  async () => {
-    const browser = await launched();
-    onTestFinished(() => browser.close());
-    const { address, end } = await served([`${TRACE}.json`], project);
-    onTestFinished(end);
-    const { page } = await watched(browser, address);
-    await isAt(page, 'step 5 of 5');
-    await page.keyboard.press('ArrowLeft');
-    await page.keyboard.press('ArrowLeft');
-    await isAt(page, 'step 3 of 5');
-    expect(await page.locator('.states').textContent()).toMatch(/charges\s*1.*seen\s*false/s);
-    const path = 'docs/images/explorer.png';
-    if (!existsSync(path)) await page.screenshot({ path });
-  },
-);

@@ -1,5 +1,4 @@
 import pg from 'pg';
-import { invariant, reachable } from '../../../checker/index.ts';
 import {
   NO_HANG,
   NO_OPEN_TRANSACTION,
@@ -14,21 +13,12 @@ import {
   isRejected,
   type Setup,
   sleep,
+  total,
   transfer,
   type View,
-  type ViewProperty,
+  victims,
   violates,
 } from './setup.ts';
-
-const total: ViewProperty = invariant(
-  'the sum stays the same',
-  ({ db }) => db.accounts.reduce((sum, { balance }) => sum + balance, 0) === 300,
-);
-
-const victims = (...names: readonly ('ann' | 'bob' | 'cem')[]): readonly ViewProperty[] =>
-  names.map((name) =>
-    reachable(`${name} is a victim`, (view) => view[name].error === 'deadlock detected'),
-  );
 
 const oneEvent = ({ db }: View) => db.events.length === 1;
 
@@ -41,13 +31,6 @@ export function deadlocks({ db, rows, transaction, pool }: Setup): void {
     world,
     runs,
     properties: [total, ...victims('ann', 'bob')],
-  });
-  holds('each of three can be the victim', {
-    tags: ['nightly'],
-    world,
-    runs: each('ann bob cem', (_, at) => transaction(transfer(at + 1, ((at + 1) % 3) + 1))),
-    properties: [total, ...victims('ann', 'bob', 'cem')],
-    set: { interruptions: 2 },
   });
   const selfBlocking = () =>
     transaction(async (query) => {
@@ -111,15 +94,6 @@ export function locks({ db, rows, transaction }: Setup): void {
     runs: each('ann bob cem', insert),
     end: oneEvent,
     set: { interruptions: 2 },
-  });
-  const raise = () =>
-    transaction((query) => query('UPDATE accounts SET balance = balance + 1 WHERE id = 1'));
-  holds('four want one row', {
-    tags: ['nightly'],
-    world,
-    runs: each('ann bob cem dan', raise),
-    end: added(4),
-    set: { interruptions: 1 },
   });
 }
 

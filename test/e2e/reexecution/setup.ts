@@ -1,17 +1,19 @@
 // The servers, clients and helpers that the situations share.
 import { Redis } from 'ioredis';
 import pg from 'pg';
-import { expect, test } from 'vitest';
+import { afterAll, describe, expect, test } from 'vitest';
 import { check } from '../../../checker/commands/library/check.ts';
 import {
   atEnd,
   inEveryOrder,
+  invariant,
   type Property,
   postgres,
+  reachable,
   redis,
   spec,
 } from '../../../checker/index.ts';
-import { endServers, redisServer } from '../../support/servers.ts';
+import { endServers, missingPostgres, missingRedis, redisServer } from '../../support/servers.ts';
 import { testPostgres } from '../servers/test-postgres.ts';
 
 const SCHEMA = `
@@ -93,6 +95,19 @@ export async function startServers() {
 
 export type Setup = Awaited<ReturnType<typeof startServers>>;
 
+/** Starts the servers, and declares a suite for each group of situations. */
+export async function describeSituations(
+  groups: Readonly<Record<string, (setup: Setup) => void>>,
+): Promise<void> {
+  const missing = missingPostgres ?? missingRedis;
+  if (missing === undefined) {
+    const setup = await startServers();
+    await setup.seed();
+    afterAll(setup.stop);
+    for (const [name, declare] of Object.entries(groups)) describe(name, () => declare(setup));
+  } else test.skip(missing, () => {});
+}
+
 export interface Situation {
   readonly world: Readonly<Record<string, object>> | (() => Readonly<Record<string, object>>);
   readonly runs: Readonly<Record<string, () => unknown>>;
@@ -101,8 +116,6 @@ export interface Situation {
   readonly properties?: readonly ViewProperty[];
   /** By default, there are no faults and no preemption bound. */
   readonly set?: Readonly<Record<string, number>>;
-  /** The tags of the test, if the situation holds. */
-  readonly tags?: string[];
 }
 
 /** The name of the property that `end` stands for. */
@@ -119,7 +132,7 @@ export function checkSituation({ world, runs, end = () => true, properties = [],
 }
 
 export function holds(name: string, situation: Situation): void {
-  test(`holds: ${name}`, { tags: situation.tags ?? [] }, async () => {
+  test(`holds: ${name}`, async () => {
     const { outcome, unreached, counterexample, properties } = await checkSituation(situation);
     expect(counterexample?.text).toBeUndefined();
     expect({ outcome, unreached }).toEqual({ outcome: 'holds', unreached: [] });
@@ -169,3 +182,13 @@ export const transfer = (from: number, to: number) => async (query: Query) => {
 };
 
 export const eachJobOnce = ({ db }: View): boolean => db.jobs.every(({ done }) => done === 1);
+
+export const total: ViewProperty = invariant(
+  'the sum stays the same',
+  ({ db }) => db.accounts.reduce((sum, { balance }) => sum + balance, 0) === 300,
+);
+
+export const victims = (...names: readonly ('ann' | 'bob' | 'cem')[]): readonly ViewProperty[] =>
+  names.map((name) =>
+    reachable(`${name} is a victim`, (view) => view[name].error === 'deadlock detected'),
+  );

@@ -1,64 +1,10 @@
-// The orders of callbacks that real Node.js has shown must be among those that Holds explores.
-import { readFileSync } from 'node:fs';
-import { Redis } from 'ioredis';
-import { afterAll, beforeAll, describe, expect, test } from 'vitest';
-import { check } from '../../../checker/commands/library/check.ts';
-import { FakeRedis, inEveryOrder, redis, spec } from '../../../checker/index.ts';
-import { endServers, missingRedis, redisServer } from '../../support/servers.ts';
-import { PROGRAMS, type Program, run } from './programs.ts';
-
-const RECORDED: Record<string, readonly string[]> = JSON.parse(
-  readFileSync(new URL('orders.json', import.meta.url), 'utf8'),
-);
+import { afterAll, beforeAll, describe, test } from 'vitest';
+import { missingRedis } from '../../support/servers.ts';
+import { connect, disconnect, expectExplored } from './explored.ts';
 
 describe.skipIf(missingRedis)('recorded orders', () => {
-  let url: string;
-  let client: Redis;
-  beforeAll(async () => {
-    url = `redis://127.0.0.1:${(await redisServer({ appendonly: 'no' })).port}`;
-    client = new Redis(url);
-    await client.ping();
-  });
-  afterAll(() => {
-    client.disconnect();
-    return endServers();
-  });
-
-  async function explored(form: string, program: Program, pause: number) {
-    const orders = new Set<string>();
-    const task = async ({ db }: { db: Pick<FakeRedis, 'get'> }) =>
-      void orders.add(await run(program, () => db.get('k')));
-    const about = { about: 'orders', properties: [], faults: { pause } };
-    const onFake = { name: 'fake', tasks: { task } };
-    const onServer = { name: 'server', tasks: { task: () => task({ db: client }) } };
-    if (form === 'a snapshot')
-      await check(spec(inEveryOrder({ ...onFake, world: { db: new FakeRedis() } }), about));
-    else if (form === 'a live fake')
-      await check(
-        spec(inEveryOrder({ ...onFake, world: () => ({ db: { get: async () => null } }) }), about),
-      );
-    else await check(spec(inEveryOrder({ ...onServer, world: { db: redis(url) } }), about));
-    return orders;
-  }
-
-  async function expectExplored(form: string) {
-    const missed: string[] = [];
-    for (const { name, program } of PROGRAMS) {
-      let open = RECORDED[name]!;
-      for (let pause = 0; pause <= 1 && open.length > 0; pause++) {
-        const orders = await explored(form, program, pause);
-        open = open.filter((order) => !orders.has(order));
-      }
-      missed.push(...open.map((order) => `${name}: ${order}`));
-    }
-    expect(missed).toMatchSnapshot();
-    expect(missed.length / Object.values(RECORDED).flat().length).toBeLessThanOrEqual(0.02);
-  }
+  beforeAll(connect);
+  afterAll(disconnect);
 
   test('are explored with a real server', () => expectExplored('a real server'));
-  test.each(['a snapshot', 'a live fake'])(
-    'are explored with %s',
-    { tags: ['nightly'] },
-    expectExplored,
-  );
 });

@@ -1,6 +1,6 @@
 import { once } from 'node:events';
-import { mkdirSync, readdirSync, readFileSync, writeFileSync } from 'node:fs';
-import { join, resolve } from 'node:path';
+import { mkdirSync, writeFileSync } from 'node:fs';
+import { join } from 'node:path';
 import { afterAll, beforeAll, describe, expect, test } from 'vitest';
 import {
   endServers,
@@ -10,27 +10,10 @@ import {
 } from '../../../support/servers.ts';
 import { counterUpTo } from '../cli/counter-up-to.ts';
 import { folder, started } from '../cli/started.ts';
+import { outcome, SPECS } from './outcome.ts';
 import { begun, jobsIn, until, worker } from './workers.ts';
 
 if (missingRedis !== undefined) console.warn(`The queue is not tested: ${missingRedis}`);
-
-const DEADLY = 'test/unit/commands/queue/deadly.ts';
-const SPECS = resolve('test/unit/commands/cli/tickets.ts');
-
-/** Runs a command in an empty folder. Returns its output without times, and the written files. */
-async function outcome(args: readonly string[], place: string) {
-  const cwd = join(folder, place);
-  mkdirSync(cwd, { recursive: true });
-  const { code, out } = await started([SPECS, ...args], 'check', {}, cwd);
-  const files = readdirSync(cwd, { recursive: true, encoding: 'utf8' })
-    .filter((name) => /\.\w+$/.test(name))
-    .sort();
-  return {
-    code,
-    out: out.replaceAll(/ +\d+\.\d+ s/g, ''),
-    files: files.map((name) => [name, readFileSync(join(cwd, name), 'utf8')]),
-  };
-}
 
 describe.skipIf(missingRedis)('a queue', { timeout: 120_000 }, () => {
   afterAll(endServers);
@@ -72,16 +55,6 @@ describe.skipIf(missingRedis)('a queue', { timeout: 120_000 }, () => {
     await once(command, 'close');
   });
 
-  test('a search that has killed three workers is abandoned: 3', {
-    tags: ['nightly'],
-  }, async () => {
-    await Promise.all([worker(redis.url), worker(redis.url)]);
-    const { code, out } = await started([DEADLY, '--queue', redis.url]);
-    expect(code).toBe(3);
-    expect(out).toContain('INCONCLUSIVE  deadly');
-    expect(out).toContain('Every queue worker that took this search died');
-  });
-
   test('two workers give the report and the files of one machine', async () => {
     await Promise.all([worker(redis.url), worker(redis.url)]);
     for (const args of [['--all', '--update'], ['--mutate']]) {
@@ -91,14 +64,6 @@ describe.skipIf(missingRedis)('a queue', { timeout: 120_000 }, () => {
       ]);
       expect(queued).toEqual(alone);
     }
-  });
-
-  test('larger searches run on a queue, too', { tags: ['nightly'] }, async () => {
-    await worker(redis.url);
-    const { code, out } = await outcome(['--for', '60s', '--queue', redis.url], 'larger');
-    expect(code).toBe(0);
-    expect(out).toMatch(/Beyond the scopes: \d+ larger searches in, \d+ complete, no violation/);
-    expect(out).toMatch(/two buyers +2 → 3/);
   });
 });
 

@@ -1,19 +1,9 @@
 import { expect, test } from 'vitest';
-import {
-  type Call,
-  casRegister,
-  counter,
-  keyValueMap,
-  lock,
-  type SequentialObject,
-} from '../../../../checker/index.ts';
-import { randomNumbers } from '../../../../checker/language/values/random-numbers.ts';
+import { type Call, casRegister, counter, keyValueMap, lock } from '../../../../checker/index.ts';
 import { checkHistory } from '../../../../checker/systems/histories/check-history.ts';
 import type { RecordedCall } from '../../../../checker/systems/histories/recorded-call.ts';
 import { object, STALE } from './example.ts';
-
-type SomeObject = SequentialObject<Call, unknown>;
-const some = (one: unknown) => one as SomeObject;
+import { recordedRegister, some } from './recorded-register.ts';
 
 /** Calls as `client call from to answer`; a call without an end was not answered. */
 const calls = (...all: readonly (readonly [string, object, number, number?, unknown?])[]) =>
@@ -86,27 +76,6 @@ test('calls with different keys are checked separately, and a wrong key function
   expect(() => checkHistory(STALE, some(wrong))).toThrow('operations on different keys affect');
 });
 
-/** Calls of ten clients of a register, each of which takes effect at its end. */
-function recordedRegister(count: number): RecordedCall[] {
-  const below = randomNumbers(1);
-  const begun = new Map<number, number>();
-  const history: RecordedCall[] = [];
-  let value = 0;
-  for (let now = 1; history.length < count; now++) {
-    const client = below(10);
-    const from = begun.get(client);
-    begun.delete(client);
-    if (from === undefined) begun.set(client, now);
-    else {
-      const isWrite = from % 2 === 0;
-      if (isWrite) value = from;
-      const call: Call = isWrite ? { kind: 'write', ...{ value } } : { kind: 'read' };
-      history.push({ client: `${client}`, call, from, to: now, answer: isWrite ? 'ok' : value });
-    }
-  }
-  return history;
-}
-
 test('a correct history holds, although it needs many times more states than the limit', () => {
   // A read that never gets a response keeps running, and the just-in-time search gives up on so many.
   const pending = Array.from({ length: 40 }, (_, client) => ({
@@ -118,26 +87,6 @@ test('a correct history holds, although it needs many times more states than the
   const outcome = (states: number) =>
     checkHistory(history, some(object), { limits: { states } }).outcome;
   expect([outcome(100), outcome(5000)]).toEqual(['inconclusive', 'holds']);
-});
-
-test('one wrong response in a long history is found, although the linearizations before it exceed the state limit', {
-  tags: ['nightly'],
-}, () => {
-  const history = recordedRegister(20_000);
-  const isRead = ({ call }: RecordedCall) => call.kind === 'read';
-  const old = history.find((one, at) => at > 11_000 && isRead(one));
-  const wrong = history.findIndex((one, at) => at > 12_000 && isRead(one));
-  history[wrong] = { ...history[wrong]!, answer: old?.answer };
-  // Some writes were not answered.
-  for (let at = 0; at < wrong; at += 700) {
-    const { client, call, from } = history[at]!;
-    if (call.kind === 'write') history[at] = { client, call, from };
-  }
-  const { outcome, contradiction } = checkHistory(history, some(object), {
-    limits: { states: 100_000 },
-  });
-  expect({ outcome, answers: contradiction.length }).toEqual({ outcome: 'violated', answers: 2 });
-  expect(contradiction).toContainEqual(history[wrong]);
 });
 
 test('a search that reaches its limit decides nothing, and says what to do', () => {

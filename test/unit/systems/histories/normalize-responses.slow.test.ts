@@ -1,27 +1,6 @@
 import { expect, test } from 'vitest';
-import {
-  type Call,
-  counter,
-  keyValueMap,
-  lock,
-  queue,
-  register,
-  type SequentialObject,
-} from '../../../../checker/index.ts';
-import { checkHistory } from '../../../../checker/systems/histories/check-history.ts';
-import { recorder } from '../../../../checker/systems/histories/recorder.ts';
-
-type SomeObject = SequentialObject<Call, unknown>;
-
-/** Makes calls one after the other, with what the store answers, and checks them. */
-async function checked(object: unknown, ...answers: readonly (readonly [object, unknown])[]) {
-  const calls = recorder(object as SomeObject);
-  for (const [call, answer] of answers) await calls.call('ann', call as Call, () => answer);
-  return checkHistory(calls.history, object as SomeObject);
-}
-
-const write = (value: unknown) => ({ kind: 'write', value });
-const READ = { kind: 'read' };
+import { counter, keyValueMap, lock, queue, register } from '../../../../checker/index.ts';
+import { checked, READ, write } from './checked-responses.ts';
 
 test.each([
   ['SET answers OK', register(''), { kind: 'write', value: 'x' }, 'OK'],
@@ -86,11 +65,4 @@ test('a contradiction points out a string in place of a number', async () => {
       2–3  ann  read: 1
       The response 1 is a number, but an operation has the string "1". Convert the values that the store returns."
   `);
-});
-
-test('a value of 30 MB is compared', { tags: ['nightly'], timeout: 120_000 }, async () => {
-  const large = 'x"\n'.repeat(1e7);
-  const { text } = await checked(register(''), [write(large), 0], [READ, `${large}y`]);
-  expect(text).toContain('ann  read: "x');
-  expect(text.length).toBeLessThan(300);
 });

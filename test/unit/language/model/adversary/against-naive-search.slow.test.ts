@@ -1,66 +1,11 @@
-import { describe, expect, test } from 'vitest';
+import { describe, test } from 'vitest';
 import { range } from '../../../../../checker/language/collections.ts';
-import {
-  type Configuration,
-  configure,
-} from '../../../../../checker/language/spec/configuration.ts';
-import { canonicalKey } from '../../../../../checker/language/values/canonical-key.ts';
-import { combinationsOf } from '../../../../../checker/language/values/combinations.ts';
-import { uniqueBy } from '../../../../../checker/language/values/sort-by-key.ts';
-import { CoveringSearch } from '../../../../../checker/search/covering/search.ts';
-import { compile } from '../../../../../checker/search/fast-engine/compile.ts';
-import { pbftSpec } from '../../../../../specs/pbft.ts';
-import { tendermintSpec } from '../../../../../specs/tendermint.ts';
-import { zyzzyvaSpec } from '../../../../../specs/zyzzyva.ts';
-import { naiveCombinations } from './naive-search.ts';
-import { randomSignedSpec } from './random-protocols.ts';
+import { configure } from '../../../../../checker/language/spec/configuration.ts';
+import { compare, expectSameStates, SAMPLE, SPECS, TITLE } from './same-states.ts';
 
-/** The combinations of the replicas' local states that the covering search reaches, in the form of `naiveCombinations`. */
-function coveredCombinations(declared: Configuration): ReadonlySet<string> {
-  const environment = { ...declared.environment, ignored: 'kept' } as const;
-  const configuration = { ...declared, environment, properties: [] };
-  const compiled = compile(configuration, { strategy: 'bfs', seed: 1, limits: {}, symmetry: true });
-  const protocol = compiled.protocol!;
-  const goal = { maxStates: 100_000, isEnough: () => false };
-  const search = new CoveringSearch(compiled, protocol, configuration, goal);
-  Array.from(search.run());
-  expect(search.isComplete).toBe(true);
-  const localsOf = (set: number) =>
-    search.sets
-      .nodesOf(set)
-      .map((node) => canonicalKey(protocol.values.local(search.graph.localOf(node))));
-  const products = search.store.states.flatMap(({ sets }) => (sets ? [sets.slice(0, -1)] : []));
-  return new Set(
-    uniqueBy(products, String)
-      .flatMap((sets) => combinationsOf(sets.map(localsOf)))
-      .map((locals) => locals.toSorted().join(' | ')),
-  );
-}
-
-function expectSameStates(configuration: Configuration): void {
-  const [covered, naive] = [coveredCombinations(configuration), naiveCombinations(configuration)];
-  expect(
-    [...naive].find((one) => !covered.has(one)),
-    'a missed state',
-  ).toBeUndefined();
-  expect(
-    [...covered].find((one) => !naive.has(one)),
-    'an impossible state',
-  ).toBeUndefined();
-  expect(naive.size).toBeGreaterThan(1);
-}
-
-describe.each([tendermintSpec, pbftSpec, zyzzyvaSpec])('two rounds of $name', (spec) => {
+describe.each(SPECS)('two rounds of $name', (spec) => {
   test('reach the states of a naive search', () =>
     expectSameStates(configure(spec, { set: { rounds: 2 } })));
-  test('do so with two traitors', { tags: ['nightly'] }, () =>
-    expectSameStates(configure(spec, { set: { rounds: 2, traitors: 2 } })),
-  );
 });
 
-const SAMPLE = 20;
-const TITLE = 'random signed protocol %i reaches the states of a naive search';
-const compare = (seed: number) => expectSameStates(configure(randomSignedSpec(seed)));
-
 test.each(range(1, SAMPLE + 1))(TITLE, compare);
-test.each(range(SAMPLE + 1, 201))(TITLE, { tags: ['nightly'] }, compare);

@@ -7,7 +7,6 @@ const TERMINAL = 'data:text/javascript,Object.assign(process.stdout,{isTTY:true,
 
 test.each(['raft', 'paxos', 'two-phase-commit', 'fencing'])(
   'the pass of %s fits a terminal of 80 by 30, with the next prompt',
-  { tags: ['nightly'] },
   async (name) => {
     const args = ['--import', TERMINAL, 'checker/commands/cli/holds.mjs', 'check', name];
     const { out } = await ended(spawn(process.execPath, [...args, '--workers=1']));

@@ -45,7 +45,6 @@ const atomic = system({
 });
 
 test('SlateDB with atomic calls keeps its writes, in 58,204 states', {
-  tags: ['nightly'],
   timeout: 300_000,
 }, async () => {
   const atomicSpec = spec(atomic, {
