@@ -80,7 +80,7 @@ describe('violations', () => {
   ])('%s in one interleaving has a trace and a source line', async (_, code) => {
     const { counterexample } = await check(specOf(code));
     expect(counterexample?.property).toBe(NO_TASK_FAILURE);
-    expect(counterexample?.trace.property.reason).toMatch(/task-endings\.test\.ts:\d+/);
+    expect(counterexample?.trace.property.reason).toMatch(/task-endings\.slow\.test\.ts:\d+/);
   });
 
   test('without properties, the first failure ends the search', async () => {

@@ -1,5 +1,5 @@
 import { spawnSync } from 'node:child_process';
-import {
+import fs, {
   cpSync,
   mkdtempSync,
   readdirSync,
@@ -10,6 +10,7 @@ import {
 } from 'node:fs';
 import { hostname, tmpdir } from 'node:os';
 import { join } from 'node:path';
+import timers from 'node:timers/promises';
 import { afterAll, beforeEach, expect, onTestFinished, test, vi } from 'vitest';
 import { configure } from '../../../../../checker/language/spec/configuration.ts';
 import type { Spec } from '../../../../../checker/language/spec/spec.ts';
@@ -18,40 +19,36 @@ import type { SearchOptions } from '../../../../../checker/search/engine/result.
 import { Folder } from '../../../../../checker/search/fast-engine/disk/folder.ts';
 import { raftProgressSpec } from '../../../../../specs/raft-progress.ts';
 import { twoPhaseCommitSpec } from '../../../../bench/models/two-phase-commit.ts';
+import { replaceExports } from '../../../../support/replace-exports.ts';
 import { countersSpec } from './counters.ts';
 
 /** The free space of the simulated disk, in bytes, and how many files it can still take over from its cache. */
-const disk = vi.hoisted(() => ({
+const disk = {
   freeBytes: Number.POSITIVE_INFINITY,
   syncs: Number.POSITIVE_INFINITY,
   isMounted: true,
-}));
+};
 
-vi.mock('node:fs', async (original) => {
-  const fs = await original<typeof import('node:fs')>();
-  return {
-    ...fs,
-    existsSync: (path: string) => disk.isMounted && fs.existsSync(path),
-    statSync: (...given: Parameters<typeof fs.statSync>) =>
-      disk.isMounted ? fs.statSync(...given) : undefined,
-    writeSync: (...given: Parameters<typeof fs.writeSync>) => {
-      disk.freeBytes -= Number(given[3]);
-      if (disk.freeBytes < 0)
-        throw Object.assign(new Error('no space left on device'), { code: 'ENOSPC' });
-      return fs.writeSync(...given);
-    },
-    fsyncSync: (file: number) => {
-      if (--disk.syncs < 0) throw Object.assign(new Error('quota exceeded'), { code: 'EDQUOT' });
-      fs.fsyncSync(file);
-    },
-  };
+const real = { ...fs, setTimeout: timers.setTimeout };
+
+replaceExports(fs, {
+  existsSync: (path: string) => disk.isMounted && real.existsSync(path),
+  statSync: (...given: Parameters<typeof fs.statSync>) =>
+    disk.isMounted ? real.statSync(...given) : undefined,
+  writeSync: (...given: Parameters<typeof fs.writeSync>) => {
+    disk.freeBytes -= Number(given[3]);
+    if (disk.freeBytes < 0)
+      throw Object.assign(new Error('no space left on device'), { code: 'ENOSPC' });
+    return real.writeSync(...given);
+  },
+  fsyncSync: (file: number) => {
+    if (--disk.syncs < 0) throw Object.assign(new Error('quota exceeded'), { code: 'EDQUOT' });
+    real.fsyncSync(file);
+  },
 });
 
 // Others wait for a fiftieth of the time for a heartbeat.
-vi.mock('node:timers/promises', async (original) => {
-  const timers = await original<typeof import('node:timers/promises')>();
-  return { ...timers, setTimeout: (time: number) => timers.setTimeout(time / 50) };
-});
+replaceExports(timers, { setTimeout: (time: number) => real.setTimeout(time / 50) });
 
 const home = mkdtempSync(join(tmpdir(), 'holds-disk-'));
 afterAll(() => rmSync(home, { recursive: true }));

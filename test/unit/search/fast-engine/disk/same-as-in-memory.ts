@@ -1,15 +1,16 @@
 /** Compares searches on disk with searches in memory. */
 
-import { mkdtempSync, rmSync } from 'node:fs';
+import fs, { mkdtempSync, rmSync } from 'node:fs';
 import { tmpdir } from 'node:os';
 import { join } from 'node:path';
-import { afterAll, expect, vi } from 'vitest';
+import { afterAll, expect } from 'vitest';
 import type { Configuration } from '../../../../../checker/language/spec/configuration.ts';
 import { checkConfiguration } from '../../../../../checker/search/check.ts';
 import type { CheckResult, SearchOptions } from '../../../../../checker/search/engine/result.ts';
+import { replaceExports } from '../../../../support/replace-exports.ts';
 
 // These searches write thousands of checkpoints, and the machine does not crash, so nothing needs to wait for the disk.
-vi.mock(import('node:fs'), async (original) => ({ ...(await original()), fsyncSync() {} }));
+replaceExports(fs, { fsyncSync() {} });
 
 const home = mkdtempSync(join(tmpdir(), 'holds-disk-'));
 afterAll(() => rmSync(home, { recursive: true }));
