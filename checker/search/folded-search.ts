@@ -13,6 +13,7 @@ import { isLiveness } from '../language/property/property.ts';
 import type { Configuration, Folding } from '../language/spec/configuration.ts';
 import { recordDistances } from '../language/values/rising.ts';
 import { REJECTED_BY_REPLAY } from './confirm.ts';
+import { withObservationsOf } from './engine/observations.ts';
 import { skips } from './engine/purposes.ts';
 import type {
   EngineResult,
@@ -148,15 +149,11 @@ function combine(
   const foldingFailure = properties.some(isOpen) ? explainFailure(second) : undefined;
   if (properties.every((property, index) => property === first.properties[index]))
     return { ...first, foldingFailure, ...(isCutOff(second) && { stopped: second.stopped }) };
-  // A variable that the first search has changed need not change again.
-  const impurities = first.findings?.filter(({ code }) => code === 'hidden-state') ?? [];
   return {
-    ...second,
-    // The first search has covered the bounds, even if the second has ended at a violation.
-    complete: second.stopped === undefined,
+    ...withObservationsOf(second, [first]),
     properties,
-    findings: [...(second.findings ?? []), ...impurities],
-    audit: first.audit,
+    // The audit backs the invariants within the spread. It would have more states than a search that has ended early.
+    audit: second.complete ? first.audit : undefined,
     parts: first.parts,
     folded: prunedFamilies(configuration, first),
     foldingFailure,

@@ -1,7 +1,7 @@
 import { sumOf } from '../../language/collections.ts';
 import { InternalError } from '../../language/errors.ts';
 import { totalsOf } from '../combined-result.ts';
-import { mergeEvidence } from '../engine/evidence.ts';
+import { mergeObservations, withObservationsOf } from '../engine/observations.ts';
 import type { CheckResult } from '../engine/result.ts';
 import { outcomeOf } from '../verdict.ts';
 
@@ -24,20 +24,17 @@ export function combineRounds(results: readonly CheckResult[]): CheckResult {
     rounds: sum(({ rounds = 1 }) => rounds),
     seconds: sum(({ seconds }) => seconds),
   };
-  // A later round cannot see that an earlier one has filled a cache of an impure model, so the findings of all rounds count.
-  const common = { ...last, ...mergeEvidence(results), ...effort };
-  // The second case is a search that has visited every state after a prefix.
-  if (last.complete || last.stopped === 'continuations exhausted') return common;
+  // The second case is a search that has visited every state after a prefix. The earlier rounds still count as observers, because a later
+  // one cannot see that they have filled a cache of an impure model.
+  if (last.complete || last.stopped === 'continuations exhausted')
+    return { ...withObservationsOf(last, results.slice(0, -1)), ...effort };
   const totals = totalsOf(results);
   return {
-    ...common,
+    ...last,
+    ...mergeObservations(results, false),
+    ...effort,
     ...totals,
     outcome: outcomeOf({ ...last, ...totals }),
-    // `cut` counts the transitions that a bound pruned.
-    limits: last.limits.map((bound, index) => ({
-      ...bound,
-      cut: sum(({ limits }) => limits[index]?.cut ?? 0),
-    })),
     symmetry: false,
     ...WITHOUT_DETAILS,
   };

@@ -1,12 +1,9 @@
 /** Each thread has observed only its own calls of the model. Their evidence combines like that of scopes. */
 
-import { mapValues, minBy, sumOf } from '../../language/collections.ts';
-import { findingKey } from '../../language/findings/finding.ts';
-import { mergeRuleCoverage } from '../../language/model/rules.ts';
+import { minBy, sumOf } from '../../language/collections.ts';
 import type { Configuration } from '../../language/spec/configuration.ts';
-import { sumActionCounts } from '../combined-result.ts';
 import { NeededLimits } from '../engine/blocking.ts';
-import { type Coverage, confirmedFindings, mergeEvidence } from '../engine/evidence.ts';
+import { mergeObservations, unionOf } from '../engine/observations.ts';
 import type { EngineResult } from '../engine/result.ts';
 import type { ThreadReport } from './run-thread.ts';
 
@@ -42,27 +39,17 @@ export function mergeReports(
         ? { ...property, untested }
         : property,
     ),
-    findings: decisive.complete ? confirmedFindings(all) : unanimousFindings(unfinished),
-    refuted: mergeEvidence(all).refuted,
-    ...mergeObservations(all),
+    ...mergeObservations(all, decisive.complete),
+    modelRuns: sumOf(all, ({ modelRuns = 0 }) => modelRuns),
+    readsEnvironment: all.some(({ readsEnvironment }) => readsEnvironment),
+    heapLimit: all.find(({ heapLimit }) => heapLimit)?.heapLimit,
     threads: { expansions: reports.map(({ expanded }) => expanded) },
   };
 }
 
-/** In an unfinished search, a thread does not refute everything that it has seen to be false. */
-const unanimousFindings = (all: Results) =>
-  confirmedFindings(all).filter((finding) =>
-    all.every(({ findings = [] }) => findings.map(findingKey).includes(findingKey(finding))),
-  );
-
 /** Only one thread may know of a violation, or may have had the time to confirm it. */
 const weightOfViolations = ({ properties }: EngineResult): number =>
   sumOf(properties, ({ status, unconfirmed }) => (status !== 'violated' ? 0 : unconfirmed ? 1 : 2));
-
-const unionOf = <Source, Item>(
-  all: readonly Source[],
-  itemsOf: (source: Source) => readonly Item[] | undefined,
-): Item[] => [...new Set(all.flatMap((source) => itemsOf(source) ?? []))];
 
 function symmetryTests(all: Results) {
   const effects = all.flatMap(({ symmetry }) => symmetry || []);
@@ -72,33 +59,3 @@ function symmetryTests(all: Results) {
     ...(sampled.length > 0 && { sampled }),
   };
 }
-
-function mergeObservations(all: Results) {
-  const rules = all.map((result) => result.rules).filter((one) => one !== undefined);
-  const coverages = all.flatMap(({ coverage }) => coverage ?? []);
-  return {
-    actions: sumActionCounts(all),
-    limits: all[0]!.limits.map((limit, index) => ({
-      ...limit,
-      cut: sumOf(all, ({ limits }) => limits[index]!.cut),
-    })),
-    idleProcesses: all[0]!.idleProcesses?.filter((id) =>
-      all.every(({ idleProcesses }) => idleProcesses?.includes(id)),
-    ),
-    modelRuns: sumOf(all, ({ modelRuns = 0 }) => modelRuns),
-    sampledCalls: unionOf(all, ({ sampledCalls }) => sampledCalls),
-    hasOverflowed: all.some(({ hasOverflowed }) => hasOverflowed),
-    readsEnvironment: all.some(({ readsEnvironment }) => readsEnvironment),
-    heapLimit: all.find(({ heapLimit }) => heapLimit)?.heapLimit,
-    rulesInProperties: [...new Map(unionOf(all, ({ rulesInProperties }) => rulesInProperties))],
-    ...(rules.length > 0 && { rules: mergeRuleCoverage(rules) }),
-    ...(coverages.length > 0 && { coverage: mergeCoverage(coverages) }),
-  };
-}
-
-const mergeCoverage = (all: readonly Coverage[]): Coverage => ({
-  model: unionOf(all, ({ model }) => model),
-  properties: mapValues(all[0]!.properties, (_, name) =>
-    unionOf(all, ({ properties }) => properties[name]),
-  ),
-});

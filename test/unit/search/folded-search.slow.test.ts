@@ -421,3 +421,29 @@ describe('an old message that is in flight while terms rise', () => {
     });
   });
 });
+
+test('a folded search that ends at a violation is incomplete, and warns of nothing that it has missed', async () => {
+  const racing = system({
+    name: 'racing',
+    define: () =>
+      behaviour(
+        { term: Term.first, old: Term.first, tries: 0, done: 0 },
+        {
+          retry: ({ term, tries }) => ({ term: term.next, tries: Math.min(4, tries + 1) }),
+          work: ({ done }) => done < 9 && { done: done + 1 },
+          finish: ({ done }) => done === 9 && { done: 10 },
+        },
+      ),
+  });
+  const subject = spec(racing, {
+    about: 'a candidate retries while a worker finishes',
+    rising: { term: 2 },
+    properties: [
+      invariant('at most three tries', ({ tries }) => tries < 4),
+      eventually('it finishes', ({ done }) => done === 10, { fairness: weak('work', 'finish') }),
+    ],
+  });
+  const report = JSON.parse((await checkCommand(subject, '--format', 'json')).out);
+  expect(report).toMatchObject({ outcome: 'violated', complete: false, diagnostics: [] });
+  expect(report.audit).toBeUndefined();
+});

@@ -69,7 +69,7 @@ const markerOf = (values: ProtocolValues, entry: number | undefined): Marker =>
 /** A parameter named `cuts` has the values of the `cutSlots` from its process, in their order. An item of a channel is a message id. */
 export class Connections {
   readonly cutSlots: readonly CutSlot[];
-  /** See `EngineStatistics.hasOverflowed`. */
+  /** See `Observations.hasOverflowed`. */
   hasOverflowed = false;
   readonly #values: ProtocolValues;
   readonly #environment: Environment;
