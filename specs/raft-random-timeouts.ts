@@ -37,6 +37,8 @@ export const raftRandomTimeoutsSpec: Spec = spec(raftRandomTimeouts, {
   rising: { term: 3 },
   scopes: {
     'two servers': { servers: 2 },
+    // The timeouts must be well above the latency (5.6).
+    'two servers with a latency': { servers: 2, shortest: 4, longest: 5, maxLatency: 1 },
     'a server alone restarts': { servers: 1, crash: 1, restart: 1 },
     'one of three servers crashes': { crash: 1 },
   },
@@ -50,5 +52,10 @@ export const raftRandomTimeoutsSpec: Spec = spec(raftRandomTimeouts, {
     'no-jitter': { set: { longest: 2 }, violates: LEADER_STAYS },
     // Sooner or later a follower draws the shortest timeout, and deposes a healthy leader.
     'as-short-as-a-heartbeat': { set: { shortest: 1, longest: 2 }, violates: LEADER_STAYS },
+    // A vote takes two ticks to come back, so a candidate may give up just before it has won.
+    'as-short-as-a-round-trip': {
+      set: { servers: 2, shortest: 2, longest: 3, latency: 1 },
+      violates: LEADER_STAYS,
+    },
   },
 });

@@ -3,8 +3,9 @@
 import { currentName } from '../former-names.ts';
 import type { ParameterValue } from '../model/parameters.ts';
 import { type ChosenSettings, isFaultSetting } from './faults.ts';
+import { LATENCY_LIMITS } from './latency.ts';
 
-/** The parameters for a heading: without switches that are off and faults that cannot happen. */
+/** The parameters for a heading: without switches that are off, faults that cannot happen and a latency of 0. */
 export const headingSettings = (
   { parameters, ...names }: ChosenSettings,
   isAsync: boolean,
@@ -14,6 +15,7 @@ export const headingSettings = (
       ([name, value]) =>
         value !== false &&
         !(value === 0 && (isFaultSetting(name, names) || name === 'drift')) &&
+        !(LATENCY_LIMITS.includes(name) && LATENCY_LIMITS.every((one) => parameters[one] === 0)) &&
         !(isAsync && name === 'delay' && value === 0) &&
         !(name === 'jumpBy' && parameters['jump'] === 0),
     )

@@ -4,11 +4,11 @@ import { filterEntries, mapValues } from '../collections.ts';
 import { UsageError } from '../errors.ts';
 import type { ParameterValues } from '../model/parameters.ts';
 import type { Rules } from '../model/rules.ts';
-import { ENVIRONMENT_PARAMETERS } from './environment.ts';
+import { ENVIRONMENT_PARAMETERS, SHADOWABLE_SETTINGS } from './environment.ts';
 import type { Spec } from './spec.ts';
 import { replacementsOf } from './variant.ts';
 
-/** A parameter, or a fault that is not shadowed, takes precedence over a rule of the same name. The setting `partitions` does not. */
+/** A parameter, or a fault that is not shadowed, takes precedence over a rule of the same name. The `SHADOWABLE_SETTINGS` do not. */
 export const isRuleSetting = (
   { model, parameters, shadowedFaults = [] }: Spec,
   name: string,
@@ -18,7 +18,7 @@ export const isRuleSetting = (
   !(
     model.kind === 'protocol' &&
     ENVIRONMENT_PARAMETERS.has(name) &&
-    name !== 'partitions' &&
+    !SHADOWABLE_SETTINGS.some((setting) => setting === name) &&
     !shadowedFaults.includes(name)
   );
 

@@ -8,6 +8,7 @@ import type { LostFields } from '../model/instance.ts';
 import type { ParameterValue } from '../model/parameters.ts';
 import type { Rule, RuleReplacements, Rules } from '../model/rules.ts';
 import type { Json } from '../values/canonical.ts';
+import type { ShadowableSetting } from './environment.ts';
 import type { DiskFault, WriteOrder, WriteOrderOf } from './faults.ts';
 
 /** Values of parameters, bounds, faults and the network that differ from the spec's own. */
@@ -60,7 +61,7 @@ export type ModelMutation =
   | { readonly role: string; readonly field: string };
 
 /** The settings of the environment whose names belong to rules of the model. */
-type ShadowedFaults<R> = string extends keyof R ? never : keyof R & (DiskFault | 'partitions');
+type ShadowedFaults<R> = string extends keyof R ? never : keyof R & (DiskFault | ShadowableSetting);
 
 /** A variant as a spec declares it. */
 export interface VariantDefinition<Locals, SpecSettings, R extends Rules> {

@@ -8,7 +8,7 @@ import { withFormerNames } from '../../language/former-names.ts';
 import { requireStates } from '../../language/model/live-model.ts';
 import { type Configuration, configure } from '../../language/spec/configuration.ts';
 import type { Selection } from '../../language/spec/selection.ts';
-import type { Spec } from '../../language/spec/spec.ts';
+import { type Spec, withLatencyLimits } from '../../language/spec/spec.ts';
 import { runInMacrotask } from '../limits/macrotask.ts';
 import { runAttributed } from '../limits/running-call.ts';
 import { type ModelExecution, pathOf } from '../trace/execution.ts';
@@ -82,7 +82,7 @@ function resolveOverrides(spec: Spec, trace: Trace, overrides: Overrides): Overr
     variant,
     scope,
     selectedProperties,
-    set: { ...saved, ...withFormerNames(spec, overrides.set ?? {}) },
+    set: { ...saved, ...withLatencyLimits(spec, withFormerNames(spec, overrides.set ?? {})) },
   };
 }
 

@@ -5,6 +5,7 @@
 
 import { ModelError } from '../../language/errors.ts';
 import { type Configuration, configureScopes } from '../../language/spec/configuration.ts';
+import { rejectLatency } from '../../language/spec/latency.ts';
 import type { Spec } from '../../language/spec/spec.ts';
 import type { SpecSettings } from '../../language/spec/variant.ts';
 import { accepts, checkConfiguration, rejectUnsupported } from '../../search/check.ts';
@@ -75,6 +76,7 @@ export function toCoverageScope(
     throw new ModelError(
       `${configuration.spec}: a state-machine model has no processes for an implementation to replace. Write the model with protocol, and model a component that receives no messages, such as a cache, as a role with only actions.`,
     );
+  rejectLatency(configuration.spec, configuration.environment, 'model-based testing');
   const witnesses = properties.filter(({ kind }) => isWitness(kind));
   return {
     configuration: { ...configuration, properties: witnesses },

@@ -7,6 +7,7 @@ import { List } from 'immutable';
 import { ModelError, UsageError } from '../../language/errors.ts';
 import type { ProtocolInstance } from '../../language/model/instance.ts';
 import { type Configuration, configure, withoutRanges } from '../../language/spec/configuration.ts';
+import { rejectLatency } from '../../language/spec/latency.ts';
 import type { LogMapping } from './mapping.ts';
 import { PropertyMonitor } from './property-monitor.ts';
 import { TraceValidator, type ValidationResult } from './trace-validator.ts';
@@ -41,6 +42,7 @@ export function validateLog(
 ): ValidatedLog {
   const locationOf = (line: number) => source.locationOf(line);
   const configuration = configure(withoutRanges(mapping.spec), { set: mapping.set });
+  rejectLatency(configuration.spec, configuration.environment, 'trace validation');
   // `logOf` only takes protocols.
   const protocol = configuration.model as ProtocolInstance;
   const monitor = new PropertyMonitor(configuration, protocol);

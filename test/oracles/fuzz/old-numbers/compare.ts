@@ -60,7 +60,7 @@ export async function compare(seed: number): Promise<readonly string[]> {
   });
 }
 
-function describeAgreement(graph: Graph, question: Question, verdict: string): string {
+export function describeAgreement(graph: Graph, question: Question, verdict: string): string {
   if (!question.isAlmostSure) return verdict;
   if (verdict === 'violated') return 'violated despite chance';
   const needsLuck = answer(graph, { ...question, isAlmostSure: false }) !== 'holds';

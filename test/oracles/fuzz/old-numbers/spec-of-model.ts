@@ -17,6 +17,7 @@ import {
   vocabulary,
   weak,
 } from '../../../../checker/index.ts';
+import type { Subject } from '../../../../checker/language/model/subject.ts';
 import { type Cause, codeOf, type Model, type Question, type Rule } from './random-model.ts';
 
 type Term = Rising<'term'>;
@@ -64,6 +65,19 @@ const optionsOf = ({ fairness, isAlmostSure }: Question) => ({
   ...(isAlmostSure && { probability: 1 as const }),
 });
 
+/** @param predicateOf turns a truth table into a predicate */
+export function propertyOf<S extends Subject>(
+  question: Question,
+  index: number,
+  predicateOf: (table: readonly boolean[]) => (view: S['view']) => boolean,
+) {
+  const { kind, trigger, goal } = question;
+  const [name, options] = [`${kind} ${index}`, optionsOf(question)];
+  return kind === 'leadsTo'
+    ? leadsTo<S>(name, predicateOf(trigger), predicateOf(goal), options)
+    : { eventually, alwaysEventually, eventuallyAlways }[kind]<S>(name, predicateOf(goal), options);
+}
+
 export function specOf(model: Model, questions: readonly Question[]): Spec {
   const node = role<Node>({
     initial: ({ self }) =>
@@ -85,17 +99,7 @@ export function specOf(model: Model, questions: readonly Question[]): Spec {
       synchronous: model.synchronous,
       faults: model.faults,
       rising: { term: model.spread },
-      properties: questions.map((question, index) => {
-        const { kind, trigger, goal } = question;
-        const name = `${kind} ${index}`;
-        return kind === 'leadsTo'
-          ? leadsTo(name, lookUp(trigger), lookUp(goal), optionsOf(question))
-          : { eventually, alwaysEventually, eventuallyAlways }[kind](
-              name,
-              lookUp(goal),
-              optionsOf(question),
-            );
-      }),
+      properties: questions.map((question, index) => propertyOf(question, index, lookUp)),
     },
   );
 }
