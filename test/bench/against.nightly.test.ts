@@ -4,7 +4,7 @@ import { tmpdir } from 'node:os';
 import { join } from 'node:path';
 import { afterAll, describe, expect, test } from 'vitest';
 import { type Comparison, compare, HEADER, medianOf, rowOf, together } from './against.ts';
-import { run } from './run.ts';
+import { coreToPin, run } from './run.ts';
 
 const raft: Comparison = {
   old: { seconds: 10, cpuSeconds: 18, megabytes: 400 },
@@ -46,6 +46,16 @@ describe('a checkout', () => {
   test('that cannot read a case says why', async () => {
     const old = checkoutOf("console.error('no spec raft\\nmore'); process.exitCode = 2;");
     expect(await compare('raft', old, 1)).toBe('no spec raft');
+  });
+
+  test.skipIf(coreToPin() === undefined)('is measured on one core, with one worker', async () => {
+    const old = checkoutOf(`
+      const isAlone = process.argv.join(' ').includes('--workers 1');
+      console.log(JSON.stringify({ states: isAlone ? require('node:os').availableParallelism() : 0 }));
+    `);
+    expect(await compare('lock-server', old, 1, coreToPin())).toMatchObject({
+      states: [1, expect.any(Number)],
+    });
   });
 
   test('is measured with the processes that it starts, also if they are killed', async () => {

@@ -25,28 +25,32 @@ export interface Comparison {
 }
 
 /**
- * Measures a case in both checkouts in alternation, since the speed of a machine changes from minute to minute.
+ * Measures a case in both checkouts, in pairs of runs, since the speed of a machine changes from minute to minute.
  * @param folder the checkout of the earlier commit
  * @param pairs how often the case is measured in both
+ * @param core the core that the runs of a pair share, with one worker each. Whatever slows down one of them then slows down the other, so
+ * the ratio of their CPU times repeats within 2 %. Without a core, they take turns.
  * @returns why the earlier commit cannot run the case, if so
  */
 export async function compare(
   args: string,
   folder: string,
   pairs: number,
+  core?: string,
 ): Promise<(Comparison & { readonly now: Figures }) | string> {
+  try {
+    await warmUp(args, folder);
+  } catch (error) {
+    if (error instanceof UsageError) return error.message;
+    throw error;
+  }
+  await warmUp(args);
   const old: Run[] = [];
   const now: Run[] = [];
   for (let pair = 0; pair < pairs; pair++) {
-    try {
-      if (pair === 0) await warmUp(args, folder);
-      old.push(await run(args, folder));
-    } catch (error) {
-      if (error instanceof UsageError) return error.message;
-      throw error;
-    }
-    if (pair === 0) await warmUp(args);
-    now.push(await run(args));
+    const runs = await runPair(args, folder, core);
+    old.push(runs[0]);
+    now.push(runs[1]);
   }
   const [before = 0, after = 0] = [old, now].map(([first]) => first?.report.states);
   return {
@@ -54,6 +58,12 @@ export async function compare(
     now: { ...medians(now), states: after, transitions: now[0]?.report.transitions ?? 0 },
     ...(before !== after && { states: [before, after] }),
   };
+}
+
+async function runPair(args: string, folder: string, core?: string): Promise<[old: Run, now: Run]> {
+  if (core === undefined) return [await run(args, folder), await run(args)];
+  const alone = `${args} --workers 1`;
+  return Promise.all([run(alone, folder, core), run(alone, HERE, core)]);
 }
 
 const FIGURES = ['seconds', 'cpuSeconds', 'megabytes'] as const;

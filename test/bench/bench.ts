@@ -12,7 +12,7 @@ import { PARALLEL_CASES, PEER_CASES } from './peers/cases.ts';
 import { PeerError, type PeerPaths } from './peers/checkers.ts';
 import { compareWithPeers } from './peers/compare.ts';
 import { compareParallelSearches } from './peers/parallel.ts';
-import { run, warmUp } from './run.ts';
+import { coreToPin, run, warmUp } from './run.ts';
 import { measureTransactions, TRANSACTIONS } from './transactions.ts';
 
 type Cases = readonly (readonly [name: string, args: string])[];
@@ -66,7 +66,7 @@ interface Options extends PeerPaths {
 const values = new Command('npm run bench --')
   .description('Measures searches as whole commands, with the default number of workers.')
   .option('--only <text...>', 'only cases whose names contain one of these')
-  .option('--against <commit>', 'compares time and memory with an earlier commit, in turns')
+  .option('--against <commit>', 'compares time and memory with an earlier commit')
   .option('--pairs <n>', 'how often each case is measured, on each side of a comparison', '3')
   .option('--workers <1,2,4,8>', 'only the time, with each number of workers')
   .addOption(
@@ -139,8 +139,15 @@ async function each<Result>(
 
 async function compareAll(cases: Cases, commit: string, pairs: number): Promise<void> {
   const folder = await checkOut(commit);
+  // The table of the manual needs the times of commands that have the machine to themselves.
+  const core = values.write ? undefined : coreToPin();
+  say(
+    core === undefined
+      ? 'The two versions take turns.'
+      : 'The two versions share one core, so compare their CPU times, not their seconds.',
+  );
   say(HEADER);
-  const rows = await each(cases, (args) => compare(args, folder, pairs), rowOf);
+  const rows = await each(cases, (args) => compare(args, folder, pairs, core), rowOf);
   const both = rows.flatMap(([, one]) => (typeof one === 'string' ? [] : [one]));
   if (both.length > 1) say(rowOf('together', together(both)));
   if (!values.write) return;

@@ -1,4 +1,4 @@
-import { execFile } from 'node:child_process';
+import { execFile, spawnSync } from 'node:child_process';
 import { mkdtempSync, readdirSync, readFileSync, rmSync, writeFileSync } from 'node:fs';
 import { tmpdir } from 'node:os';
 import { join } from 'node:path';
@@ -32,14 +32,24 @@ export interface Run extends Usage {
   readonly report: Report;
 }
 
+/** A core that this process may use, as `taskset` numbers it; undefined without that program. */
+export function coreToPin(): string | undefined {
+  const args = ['--cpu-list', '--pid', `${process.pid}`];
+  const { status, stdout } = spawnSync('taskset', args, { encoding: 'utf8' });
+  return status === 0 ? /\d+$/.exec(stdout.trim())?.[0] : undefined;
+}
+
 /**
  * Runs `npm run check` with some arguments, as a user does.
  * @param folder a checkout, perhaps of an earlier commit
+ * @param core the only core that the command may use
  * @throws UsageError if this checkout cannot read the spec or the arguments
  */
-export async function run(args: string, folder = HERE): Promise<Run> {
+export async function run(args: string, folder = HERE, core?: string): Promise<Run> {
   const { scripts } = JSON.parse(readFileSync(join(folder, 'package.json'), 'utf8'));
-  const command = `${scripts.check} ${args} --format json`.split(' ').slice(1);
+  const words = `${scripts.check} ${args} --format json`.split(' ').slice(1);
+  const pinning = core === undefined ? [] : ['taskset', '--cpu-list', core];
+  const command = [...pinning, process.execPath, ...words];
   const notes = mkdtempSync(join(tmpdir(), 'holds-usage-'));
   const hook = `--require "${join(HERE, 'test/bench/usage.cjs')}"`;
   const NODE_OPTIONS = [process.env['NODE_OPTIONS'], hook].join(' ');
@@ -76,9 +86,9 @@ export async function warmUp(args: string, folder = HERE): Promise<void> {
   for (let round = 0; round < 2; round++) await run(`${args} --max-states 1`, folder);
 }
 
-const ended = (args: readonly string[], options: object) =>
+const ended = ([program = '', ...args]: readonly string[], options: object) =>
   new Promise<{ readonly code: unknown; readonly out: string; readonly err: string }>((resolve) => {
-    execFile(process.execPath, args, { ...options, encoding: 'utf8' }, (error, out, err) =>
+    execFile(program, args, { ...options, encoding: 'utf8' }, (error, out, err) =>
       resolve({ code: error === null ? 0 : (error.code ?? error.signal), out, err }),
     );
   });
