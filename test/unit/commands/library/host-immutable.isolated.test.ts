@@ -2,7 +2,8 @@ import * as immutable from 'immutable';
 import { expect, test } from 'vitest';
 
 test('the library leaves Immutable.js as it is', async () => {
-  const methods = () => Object.entries(immutable.Record.prototype);
+  const smallMapNode = Object.getPrototypeOf(Reflect.get(immutable.Map([[0, 0]]), '_root'));
+  const methods = () => [immutable.Record.prototype, smallMapNode].map(Object.entries);
   const before = methods();
   const { check } = await import('../../../../checker/commands/library/check.ts');
   const { coreOf } = await import('../../../../checker/systems/service/core-of.ts');
