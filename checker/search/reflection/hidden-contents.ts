@@ -3,8 +3,11 @@
 import { types } from 'node:util';
 import { crc32 } from 'node:zlib';
 import { isCollection } from 'immutable';
+import { PROXY_TARGET } from '../../language/values/state-value.ts';
 
-export const { isProxy } = types;
+/** Whether reading an object can run any code: it is a Proxy, or the fast engine's view of a collection, which tracks reads like one. */
+export const isProxy = (value: unknown): boolean =>
+  types.isProxy(value) || (typeof value === 'object' && value !== null && PROXY_TARGET in value);
 
 /** Objects whose contents are in no field, but can be iterated. The names are compared, since Node.js loads some of these classes when they are first used. */
 const ITERABLE_TAGS = /^\[object (URLSearchParams|Headers|FormData)\]$/;

@@ -3,6 +3,10 @@ import { expect, test } from 'vitest';
 import { ProcessId } from '../../../../../checker/language/values/process-id.ts';
 import { Interner } from '../../../../../checker/search/fast-engine/memo/interner.ts';
 import { trackedField } from '../../../../../checker/search/fast-engine/slots/tracked-collection.ts';
+import {
+  hiddenContents,
+  isProxy,
+} from '../../../../../checker/search/reflection/hidden-contents.ts';
 
 type Votes = Map<unknown, number>;
 
@@ -238,4 +242,12 @@ test('setIn reads only the process that it changes', () => {
   const reads: number[] = [];
   expect(tracked(reads).setIn([q], 7).getIn([q])).toBe(7);
   expect(Set(reads).toArray()).toEqual([1]);
+});
+
+test('a view is treated like a proxy: it is neither cloned as an empty object nor inspected', () => {
+  const reads: number[] = [];
+  const view = tracked(reads);
+  expect(() => structuredClone({ view })).toThrow('could not be cloned');
+  expect([isProxy(view), hiddenContents(view), reads]).toEqual([true, [], []]);
+  expect(JSON.stringify(view)).toBe(JSON.stringify(Map([...view])));
 });
