@@ -1,6 +1,6 @@
 import type { Spec } from '../../../checker/index.ts';
 import { anyNetworkSpec, anyNetworkSpecWithTimers } from './any-network/protocols.ts';
-import { roundSpec } from './any-network/round-protocols.ts';
+import { earlyReplySpec, roundSpec } from './any-network/round-protocols.ts';
 import { signedSpec } from './any-network/signed-protocols.ts';
 import { compareWithNaive, diskFaults } from './disk-faults/compare.ts';
 import { bags } from './families/bags.ts';
@@ -58,5 +58,6 @@ export const FAMILIES: readonly Family[] = [
   { name: 'any-network', draw: anyNetworkSpec, weight: 1, trials: 1 },
   { name: 'any-network-timers', draw: anyNetworkSpecWithTimers, weight: 1, trials: 1 },
   { name: 'any-network-rounds', draw: roundSpec, weight: 1, trials: 1 },
+  { name: 'any-network-replies', draw: earlyReplySpec, weight: 1, trials: 1 },
   { name: 'any-network-signed', draw: signedSpec, weight: 1, trials: 1 },
 ];

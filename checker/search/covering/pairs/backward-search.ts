@@ -12,7 +12,7 @@ import type { SymmetryGroup } from '../symmetry-group.ts';
 import { atomsAfter, atomsBefore, idIn, imageOf, isMessage, nodeAtom } from './atoms.ts';
 import type { Cell } from './cell.ts';
 import type { Start } from './cell-graph.ts';
-import { GaveUp, type Work } from './work.ts';
+import type { Work } from './work.ts';
 
 /** Some atoms in a cell, in ascending order, and how the first goal is reached from them. */
 interface Goal {
@@ -28,6 +28,42 @@ const rankOf = ({ cell, atoms, steps }: Goal): number =>
   16 * cell.depth + 2 * atoms.filter(isMessage).length + steps;
 
 const ascending = (atoms: Iterable<number>): number[] => [...atoms].sort((a, b) => a - b);
+
+/** No execution has the atoms (`refuted`), every path to them needs an early reply that is only `assumed`, or it is `too hard` to tell. */
+export type NoPath = 'refuted' | 'assumed' | 'too hard';
+
+/** The goals of one search, without repetitions and without those that an earlier search has refuted. */
+class Goals {
+  readonly all: Goal[] = [];
+  readonly #queue = new BucketQueue((size) => size - 1);
+  readonly #seen = new Map<Cell, Set<string>>();
+  readonly #refuted: Map<Cell, Set<string>>;
+  #done = 0;
+
+  constructor(refuted: Map<Cell, Set<string>>) {
+    this.#refuted = refuted;
+  }
+
+  addAll(goals: Iterable<Goal>): void {
+    for (const goal of goals) {
+      const key = goal.atoms.join();
+      const keys = getOrCreate(this.#seen, goal.cell, () => new Set());
+      if (keys.has(key) || this.#refuted.get(goal.cell)?.has(key)) continue;
+      keys.add(key);
+      this.#queue.push(this.all.push(goal) - 1, rankOf(goal));
+    }
+  }
+
+  /** Takes the goals from the queue, including those that are added meanwhile. */
+  *open(): Generator<Goal> {
+    for (; this.#done < this.all.length; this.#done++) yield this.all[this.#queue.pop()]!;
+  }
+
+  refute(): void {
+    for (const { cell, atoms } of this.all)
+      getOrCreate(this.#refuted, cell, () => new Set()).add(atoms.join());
+  }
+}
 
 export class BackwardSearch {
   readonly #graph: LocalGraph;
@@ -51,39 +87,46 @@ export class BackwardSearch {
     this.#starts = starts;
   }
 
-  /**
-   * The end of a path to some atoms in a saturated cell; undefined if there is none.
-   * @throws GaveUp if that is too hard to tell
-   */
-  pathTo(cell: Cell, atoms: readonly number[]): PathState | undefined {
-    const goals: Goal[] = [];
-    const queue = new BucketQueue((size) => size - 1);
-    const seen = new Map<Cell, Set<string>>();
-    const add = (goal: Goal) => {
-      const key = goal.atoms.join();
-      const keys = getOrCreate(seen, goal.cell, () => new Set());
-      if (keys.has(key) || this.#refuted.get(goal.cell)?.has(key)) return;
-      keys.add(key);
-      queue.push(goals.push(goal) - 1, rankOf(goal));
-    };
-    add({ cell, atoms: ascending(atoms), steps: 0 });
+  /** The end of a path to some atoms in a saturated cell, or else the reason why there is none to show. */
+  pathTo(cell: Cell, atoms: readonly number[]): PathState | NoPath {
+    const goals = new Goals(this.#refuted);
+    goals.addAll([{ cell, atoms: ascending(atoms), steps: 0 }]);
     this.#tries = 1;
+    const path = this.#search(goals, false);
+    if (path !== 'refuted') return path;
+    // Replies are assumed only once the real steps have led nowhere, so that no path contains an assumption.
+    for (const goal of [...goals.all]) goals.addAll(this.#goalsAssuming(goal));
+    const assumed = this.#search(goals, true);
+    this.#work.spendOnRefuting(this.#tries);
+    if (typeof assumed !== 'string') return 'assumed';
+    if (assumed === 'refuted') goals.refute();
+    return assumed;
+  }
+
+  #search(goals: Goals, mayAssume: boolean): PathState | 'refuted' | 'too hard' {
     const allowance = this.#work.backwardAllowance;
-    for (let done = 0; done < goals.length; done++) {
-      if (this.#tries > allowance) throw new GaveUp('match');
+    for (const goal of goals.open()) {
+      if (this.#tries > allowance) return 'too hard';
       checkDeadline();
-      const goal = goals[queue.pop()]!;
       const start = this.#starts.find(
         (one) => one.cell === goal.cell && goal.atoms.every((atom) => one.atoms.includes(atom)),
       );
       if (start !== undefined) return pathFrom(start, goal);
-      for (const earlier of this.#goalsWithin(goal)) add(earlier);
-      for (const earlier of this.#goalsBefore(goal)) add(earlier);
+      goals.addAll(this.#goalsWithin(goal));
+      goals.addAll(this.#goalsBefore(goal));
+      if (mayAssume) goals.addAll(this.#goalsAssuming(goal));
     }
-    this.#work.spendOnRefuting(this.#tries);
-    for (const goal of goals)
-      getOrCreate(this.#refuted, goal.cell, () => new Set()).add(goal.atoms.join());
-    return undefined;
+    return 'refuted';
+  }
+
+  /** The goals that have a request in place of one of its early replies. */
+  *#goalsAssuming({ cell, atoms, steps }: Goal): Generator<Goal> {
+    for (const reply of atoms)
+      for (const request of cell.assumed.get(reply) ?? []) {
+        this.#tries++;
+        const before = ascending(new Set(atoms.map((atom) => (atom === reply ? request : atom))));
+        if (cell.admits(before)) yield { cell, atoms: before, steps: steps + 1 };
+      }
   }
 
   /** The goals in the same cell from which a step leads to a goal. */

@@ -9,6 +9,7 @@ import { ProductProjection } from '../product-projection.ts';
 import type { ProductProperties, PropertyInstance } from '../product-properties.ts';
 import { idIn } from './atoms.ts';
 import type { Cell } from './cell.ts';
+import type { Descriptions } from './descriptions.ts';
 import { GaveUp, type Work } from './work.ts';
 
 interface Parts {
@@ -17,6 +18,7 @@ interface Parts {
   readonly sets: NodeSets;
   readonly properties: ProductProperties;
   readonly work: Work;
+  readonly describe: Descriptions;
 }
 
 /** Handles the nodes that violate or witness a property, of the processes that it has read. It drops the property if they are real. */
@@ -63,7 +65,7 @@ export class CellProperties {
     first: readonly number[],
     onMatch: OnMatch,
   ): readonly PropertyInstance[] {
-    const { graph, histories, sets, properties, work } = this.#parts;
+    const { graph, histories, sets, properties, work, describe } = this.#parts;
     const { history } = cell.key;
     const components = group[0]!.projection.components;
     const processes = components.filter((component) => component < graph.processes);
@@ -74,7 +76,10 @@ export class CellProperties {
       if (!properties.instances.has(instance)) return false;
       const product = nodes.map((node) => sets.idOf([node]));
       const isMatch = properties.test(instance, product, history, () => work.spend(1));
-      if (isMatch === undefined) throw new GaveUp('match');
+      if (typeof isMatch === 'string')
+        throw new GaveUp(
+          `${describe.property(instance.property)} cannot be evaluated in a state that may be unreachable: ${isMatch}`,
+        );
       if (properties.componentsOf(instance).length > components.length) {
         moved.push(instance);
         return false;

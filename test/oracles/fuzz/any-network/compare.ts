@@ -10,7 +10,7 @@ import type { SearchOptions } from '../../../../checker/search/engine/result.ts'
 import { compile } from '../../../../checker/search/fast-engine/compile.ts';
 import { Deadline } from '../../../../checker/search/limits/deadline.ts';
 import type { RandomSource } from '../random-source.ts';
-import { confirmedCombinations } from './proof-views.ts';
+import { unrefutedCombinations } from './proof-views.ts';
 import { type Unreduced, unreducedSearch, viewOf } from './unreduced.ts';
 
 const MIN_VIEWS = 8;
@@ -40,7 +40,9 @@ export function compareAnyNetwork(
   const symmetry = !random.oneIn(4);
   // If the pair proof applies, the search runs without and with it. Small cells make it give up midway.
   const proofSizes =
-    possibleRounds(configuration).length > 0 ? [random.oneIn(12) ? 8 : tuning.cellSize] : [];
+    typeof possibleRounds(configuration) === 'string'
+      ? []
+      : [random.oneIn(12) ? 8 : tuning.cellSize];
   return [0, ...proofSizes].flatMap((cellSize) =>
     withTuning({ ...settings, cellSize }, () => differencesFrom(expected, configuration, symmetry)),
   );
@@ -81,7 +83,9 @@ export function differencesFrom(
   return [
     ...(search.proof && !expected.fullStates().every(includes) ? [`It has ${omission}`] : []),
     ...[...expectedViews].flatMap((view) => (views.has(view) ? [] : `It misses ${view}`)),
-    ...[...views].flatMap((view) => (expectedViews.has(view) ? [] : `It invents ${view}`)),
+    ...[...views].flatMap(([view, isClaimed]) =>
+      isClaimed && !expectedViews.has(view) ? `It invents ${view}` : [],
+    ),
     ...results.flatMap(({ name, status, path }) =>
       status !== 'undecided' && (path !== undefined) === expected.decided.has(name)
         ? []
@@ -92,21 +96,24 @@ export function differencesFrom(
 
 function productsOf(search: CoveringSearch) {
   const { store, sets, proof } = search;
-  if (proof) return confirmedCombinations(search, proof.cellGraph);
+  if (proof) return unrefutedCombinations(search, proof.cellGraph);
   return store.states.flatMap(({ sets: product, history }) =>
-    product ? { history, product: product.map((set) => sets.nodesOf(set)) } : [],
+    product ? { history, product: product.map((set) => sets.nodesOf(set)), isAssumed: false } : [],
   );
 }
 
-/** Every combination that the expanded states stand for, with all its images. An adversary counts only while it is idle. */
+/**
+ * Every combination that the expanded states stand for, with all its images, and whether it is claimed to be reachable. An adversary counts
+ * only while it is idle.
+ */
 function viewsOf(
   search: CoveringSearch,
   { protocol }: ReturnType<typeof compile>,
-): ReadonlySet<string> {
+): ReadonlyMap<string, boolean> {
   const { graph, group, histories } = search;
   const { values, history: slots } = protocol!;
-  const views = new Set<string>();
-  for (const { product, history } of productsOf(search))
+  const views = new Map<string, boolean>();
+  for (const { product, history, isAssumed } of productsOf(search))
     for (const [permutation, { from }] of group.elements.entries()) {
       const image = histories.vectorOf(group.histories.imageOf(history, permutation));
       const localsOf = (process: number) =>
@@ -116,8 +123,10 @@ function viewsOf(
             ({ local }) => local === null || !adversaryDefinitionOf(values.process(process).role),
           );
       const seen = slots.fields[0]?.values.valueOf(image.at(-1)!);
-      for (const locals of combinationsOf(from.map(localsOf)))
-        views.add(viewOf(locals, seen && { seen }, graph.keepsDownNodes));
+      for (const locals of combinationsOf(from.map(localsOf))) {
+        const view = viewOf(locals, seen && { seen }, graph.keepsDownNodes);
+        views.set(view, views.get(view) || !isAssumed);
+      }
     }
   return views;
 }

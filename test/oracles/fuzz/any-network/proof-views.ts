@@ -13,8 +13,11 @@ class UnlimitedWork extends Work {
   }
 }
 
-/** The combinations of nodes that the cells admit and that the backward search confirms. These must be exactly the reachable ones. */
-export function confirmedCombinations(
+/**
+ * The combinations of nodes that the cells admit and that the backward search does not refute. These must be exactly the reachable ones,
+ * except that one which needs an assumed reply may be unreachable.
+ */
+export function unrefutedCombinations(
   { graph, group }: CoveringSearch,
   { cells, starts }: CellGraph,
 ) {
@@ -25,8 +28,12 @@ export function confirmedCombinations(
       ? [chosen.map((position) => cell.atoms[position]!)]
       : cell.nodesWith(chosen.length, chosen).flatMap((next) => extend(cell, [...chosen, next]));
   return [...cells.values()].flatMap((cell) =>
-    extend(cell, [])
-      .filter((atoms) => backward.pathTo(cell, atoms))
-      .map((atoms) => ({ history: cell.key.history, product: atoms.map((atom) => [idIn(atom)]) })),
+    extend(cell, []).flatMap((atoms) => {
+      const path = backward.pathTo(cell, atoms);
+      const product = atoms.map((atom) => [idIn(atom)]);
+      return path === 'refuted'
+        ? []
+        : { history: cell.key.history, product, isAssumed: path === 'assumed' };
+    }),
   );
 }

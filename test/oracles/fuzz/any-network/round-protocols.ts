@@ -19,21 +19,23 @@ import {
 import type { ProtocolSubject } from '../../../../checker/language/model/subject.ts';
 import { type RandomSource, times } from '../random-source.ts';
 
-type Message = { readonly kind: 'a' | 'b'; readonly round: number };
+type Message = { readonly kind: 'a' | 'b' | 'ask' | 'reply'; readonly round: number };
+type Received = Message & { readonly from: ProcessId };
 type Local = { readonly round: number; readonly x: number; readonly who: ProcessId | null };
 type Fact = { readonly by: ProcessId; readonly x: number };
 type Subject = ProtocolSubject<{ node: Local }, { readonly seen: Set<Fact> }>;
 
 /**
  * `reads ahead`: a node reacts to a message of a later round without entering it. `falls back`: a step lowers the round. `forgets`: a crash
- * does. `repeats`: a message does not tell in which round it was sent.
+ * does. `repeats`: a message does not tell in which round it was sent. `replies early`: a node replies to a message of a later round
+ * without entering it, as in a pre-vote.
  */
-type Flaw = 'reads ahead' | 'falls back' | 'forgets' | 'repeats' | undefined;
+type Flaw = 'reads ahead' | 'falls back' | 'forgets' | 'repeats' | 'replies early' | undefined;
 
-/** Only a flawed step leads to this value of x, so a search that skips the step misses states. */
+/** Only a flawed step or a reply leads to this value of x, so a search that skips the step misses states. */
 const MARK = 3;
 
-const { role, protocol, step, sendAll, start, stop } = vocabulary<Message, 'node', string>();
+const { role, protocol, step, send, sendAll, start, stop } = vocabulary<Message, 'node', string>();
 
 /** One entry of a role's table of steps. */
 const ruleOf = ({ below, oneIn, pick }: RandomSource, hasTimer: boolean) => ({
@@ -71,18 +73,38 @@ function reactionOf(random: RandomSource, idle: number, hasTimer: boolean, flaw:
     });
 }
 
+/**
+ * For each value of x, whether a node only replies, and how. Some replies provoke further ones, and a few go to all peers, which the proof
+ * must notice.
+ */
+function replierOf({ oneIn, pick }: RandomSource) {
+  const table = times(4, (x) => ({
+    replies: x === 0 ? !oneIn(6) : oneIn(2),
+    isSilent: x > 0 && oneIn(2),
+    kind: pick('reply', 'reply', 'reply', 'b', 'ask'),
+    tellsOwnRound: oneIn(3),
+    isToAll: oneIn(10),
+  }));
+  return (local: Local, { from, round }: Received, { peers }: Context<'node'>) => {
+    const { replies, isSilent, kind, tellsOwnRound, isToAll } = table[local.x]!;
+    const reply = { kind, round: tellsOwnRound ? local.round : round };
+    const sends = isToAll ? sendAll(peers, reply) : send(from, reply);
+    return replies && step(local, isSilent ? [] : sends);
+  };
+}
+
 function roleOf(random: RandomSource, count: number, flaw: Flaw) {
   const { below, oneIn, pick } = random;
-  const hasTimer = count === 2 && oneIn(3);
-  const idle = (count === 2 && !hasTimer ? 45 : 65) + below(25);
+  const hasTimer = count === 2 && oneIn(flaw === 'replies early' ? 10 : 3);
+  const idle = (count === 2 && !hasTimer && flaw !== 'replies early' ? 45 : 65) + below(25);
   const reaction = () => reactionOf(random, idle, hasTimer, flaw);
   const handler = () => {
     const react = reaction();
-    return (
-      local: Local,
-      { from, round }: Message & { from: ProcessId },
-      context: Context<'node'>,
-    ) => {
+    const replier = flaw === 'replies early' && replierOf(random);
+    return (local: Local, message: Received, context: Context<'node'>) => {
+      const { from, round } = message;
+      const early = round > local.round && replier && replier(local, message, context);
+      if (early) return early;
       if (round > local.round && flaw === 'reads ahead' && local.x === 0)
         return step({ ...local, x: MARK });
       const own = round > local.round ? { round, x: 0, who: null } : local;
@@ -97,7 +119,9 @@ function roleOf(random: RandomSource, count: number, flaw: Flaw) {
     sendAll(peers, { kind: 'a', round });
   const first: Local = { round: 0, x: 0, who: null };
   const second = count === 2 && oneIn(6) && { ...first, round: below(2), x: 1 };
-  const raise = pick(0, 1, 1);
+  const raise = flaw === 'replies early' ? 1 : pick(0, 1, 1);
+  // The same question is asked in every round, so a reply to it is early only in some executions.
+  const question = flaw === 'replies early' ? { x: below(6), reply: replierOf(random) } : undefined;
   return role<Local>({
     initial: (context) => (second ? [step(first), step(second, greeting(context, 0))] : first),
     durable:
@@ -112,10 +136,17 @@ function roleOf(random: RandomSource, count: number, flaw: Flaw) {
           { ...local, round: local.round + raise, x: 1 },
           greeting(context, local.round + raise),
         ),
+      ask: (local, { peers }) =>
+        local.x === question?.x && step(local, sendAll(peers, { kind: 'ask', round: 0 })),
       fall: (local) =>
         flaw === 'falls back' && local.round > 0 && step({ ...local, round: 0, x: MARK }),
     },
-    on: { a: handler(), b: handler() },
+    on: {
+      a: handler(),
+      b: handler(),
+      ask: (local, message, context) => question?.reply(local, message, context) || step(local),
+      reply: (local, { round }) => step({ ...local, round: Math.max(local.round, round), x: MARK }),
+    },
     ...(oneIn(4) && { recover: spontaneous() }),
     ...(hasTimer && {
       timers: { t: spontaneous() },
@@ -168,10 +199,13 @@ const entersRound = reachableStep<Subject>(
   ),
 );
 
-export function roundSpec(random: RandomSource): Spec {
+export const earlyReplySpec = (random: RandomSource): Spec => roundSpec(random, 'replies early');
+
+export function roundSpec(random: RandomSource, chosen?: Flaw): Spec {
   const { oneIn, pick } = random;
-  const count = pick(2, 2, 3);
-  const flaw = oneIn(4) ? pick('reads ahead', 'falls back', 'forgets', 'repeats') : undefined;
+  const count = chosen && !oneIn(3) ? 2 : pick(2, 2, 3);
+  const flaw =
+    chosen ?? (oneIn(4) ? pick('reads ahead', 'falls back', 'forgets', 'repeats') : undefined);
   const roles = { node: { count, symmetric: true, role: roleOf(random, count, flaw) } };
   const noted = times(16, () => oneIn(4));
   const model = remember(protocol({ name: 'rounds', roles: () => roles }), {
@@ -182,7 +216,9 @@ export function roundSpec(random: RandomSource): Spec {
       }),
     },
   });
-  const crash = pick<number | 'unlimited'>(0, 1, count === 2 ? 2 : 0, 'unlimited');
+  // Replies add many sets of messages, so most of those protocols get no faults.
+  const crash =
+    chosen && !oneIn(3) ? 0 : pick<number | 'unlimited'>(0, 1, count === 2 ? 2 : 0, 'unlimited');
   const maxRound = atMost<Subject, 'node'>(
     count === 2 ? pick(1, 1, 2) : 1,
     'node',

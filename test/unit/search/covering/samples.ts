@@ -6,6 +6,7 @@ export const SAMPLES = [
   { name: 'any-network', all: 400, nightly: 450 },
   { name: 'any-network-timers', all: 200, nightly: 100 },
   { name: 'any-network-rounds', all: 150, nightly: 850 },
+  { name: 'any-network-replies', all: 40, nightly: 400 },
   { name: 'any-network-signed', all: 100, nightly: 450 },
 ];
 

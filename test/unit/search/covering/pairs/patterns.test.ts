@@ -1,6 +1,6 @@
 // Protocols that the random ones of the fuzzer miss, each compared with the unreduced search.
 import { Set } from 'immutable';
-import { expect, test } from 'vitest';
+import { describe, expect, test } from 'vitest';
 import {
   atMost,
   each,
@@ -98,6 +98,47 @@ test('a message is received too early, and only its image under symmetry is seen
     { from: 22, to: 23, receives: 1 },
   ];
   expect(differences(moving(moves, 0), [], true)).toEqual([]);
+});
+
+describe('a reply to a request of a later round', () => {
+  test('counts although the replying process moves on within its own round', () => {
+    const node = moving([
+      { from: 0, to: 1, round: 1, sends: 0 },
+      { from: 100, to: 100, receives: 0, sends: 1 },
+      { from: 100, to: 101, sends: 2 },
+      { from: 1, to: 2, receives: 1 },
+      { from: 2, to: 3, receives: 2 },
+    ]);
+    const avoidsThree = invariant<Subject>(
+      'not 3',
+      each('node', ({ at }) => at !== 3),
+    );
+    expect(differences(node)).toEqual([]);
+    expect(differences(node, [avoidsThree])).toEqual([]);
+  });
+
+  test('counts if the request reaches the cell first from another execution, in which it is not late', () => {
+    const node = moving([
+      { from: 0, to: 1, sends: 0 },
+      { from: 1, to: 2, round: 1 },
+      { from: 0, to: 3, round: 1 },
+      { from: 3, to: 4 },
+      { from: 4, to: 5, sends: 0 },
+      { from: 100, to: 100, receives: 0, sends: 1 },
+      { from: 5, to: 6, receives: 1 },
+    ]);
+    expect(differences(node)).toEqual([]);
+  });
+
+  test('counts in a later cell, in which only its image under symmetry is asked for', () => {
+    const moves = [
+      { from: 0, to: 1, round: 1, sends: 0 },
+      { from: 0, to: 0, receives: 0, sends: 1 },
+      { from: 0, to: 22 },
+      { from: 1, to: 2, receives: 1 },
+    ];
+    expect(differences(moving(moves, 0), [], true)).toEqual([]);
+  });
 });
 
 test('a message gets a new partner after it has been received', () => {
