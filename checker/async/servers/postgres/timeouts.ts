@@ -24,6 +24,11 @@ const MENTIONS_TIMEOUT = /\b(lock|statement)_timeout\b/;
 /** Such a statement needs the real timeouts: it takes real time, or catches their error. */
 const NEEDS_REAL = /\b(pg_sleep\w*|lock_not_available|55p03)\b/;
 
+/** After such a request, an error undoes only what follows it. */
+const AT_SAVEPOINT = /^(savepoint|rollback( \w+)? to) [^;]*$/;
+/** After such a request, an error may return to another point than before. */
+const MOVES_SAVEPOINT = /(^|; )(savepoint|release|commit|end|rollback|abort)\b/;
+
 /** The timeout that will end a wait. */
 export interface Timeout {
   /** Undefined if Holds cannot determine the timeout, or cannot imitate it. */
@@ -49,16 +54,35 @@ export class SessionTimeouts {
   #source = '';
   #sentAt = 0;
   #lock: string | undefined;
+  /** The `idle_in_transaction_session_timeout` that an error would restore, and the longest one in this transaction. */
+  #afterError = Infinity;
+  #longest = Infinity;
+  #isAtSavepoint = false;
 
   /** @param run sends a query that is invisible to the client */
   constructor(run: (sql: string) => Promise<WireResponse | undefined>) {
     this.#run = run;
   }
 
-  /** When a real server would end the session if it stayed idle. */
-  idleExpiry(since: number, isInTransaction: boolean): Expiry {
-    const name = isInTransaction ? 'idle_in_transaction_session_timeout' : 'idle_session_timeout';
-    return { name, due: since + (this.#values[name] || Infinity) };
+  /** When a real server would end the session if it stayed idle. @param status that of `PostgresCodec` */
+  idleExpiry(since: number, status: string): Expiry {
+    const name = status === 'I' ? 'idle_session_timeout' : 'idle_in_transaction_session_timeout';
+    const wait = status === 'E' ? this.#afterError : this.#values[name] || Infinity;
+    return { name, due: since + wait };
+  }
+
+  /**
+   * A failed transaction cannot be queried, and has the settings of its last savepoint or of its start. Call this after `noteSent`. If it is
+   * unclear which of those points is the last, the longest timeout counts, so that no session ends too early.
+   */
+  trackRollbacks(signature: string, status: string): void {
+    const current = this.#values.idle_in_transaction_session_timeout || Infinity;
+    if (status === 'I' || (status === 'T' && this.#isAtSavepoint)) this.#afterError = current;
+    this.#longest = status === 'I' ? current : Math.max(this.#longest, current);
+    this.#isAtSavepoint = AT_SAVEPOINT.test(signature);
+    if (this.#isAtSavepoint || !MOVES_SAVEPOINT.test(signature)) return;
+    if (MAY_SET.test(this.#source)) this.#longest = Infinity;
+    this.#afterError = this.#longest;
   }
 
   /** Whether the last statement may time out. */
