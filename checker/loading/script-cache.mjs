@@ -42,7 +42,7 @@ export class ScriptCache {
       const tsconfigs = [...new Set(files.flatMap(tsconfigsOf))];
       const paths = [...new Set([...inputs, ...tsconfigs])];
       // The bundler does not report which files a tsconfig.json extends.
-      if (tsconfigs.some((path) => contentOf(path).includes('"extends"'))) return;
+      if (tsconfigs.some((path) => contentOf(path)?.includes('"extends"'))) return;
       // The files are read before their times, so that no change can fall between the two.
       const header = JSON.stringify({ paths, digest: digestOf(paths, script) });
       // Folders above the project, such as the home folder, change all the time, so only files count there.
@@ -67,29 +67,31 @@ function manifestsOf(path) {
 }
 
 /** The candidate paths of a module's compiler settings, up to the first that exist. The bundler ignores them for a package. */
-function tsconfigsOf(path) {
+export function tsconfigsOf(path) {
   const folder = dirname(path);
   if (folder === path || path.includes(`${sep}node_modules${sep}`)) return [];
   const candidates = ['tsconfig.json', 'jsconfig.json'].map((name) => join(folder, name));
   return candidates.some(statOf) ? candidates : [...candidates, ...tsconfigsOf(folder)];
 }
 
-/** A digest of a script and of the contents of some paths. For a folder, only its real path counts. */
+/** A digest of a script, and of the contents and the real locations of some paths. A module's imports are relative to its real location. */
 function digestOf(paths, script) {
   const hash = createHash('sha256');
   for (const path of paths) {
     const content = contentOf(path);
-    hash.update(`${path} ${content.length}\n`).update(content);
+    const realPath = content === undefined ? '' : realpathSync.native(path);
+    hash.update(`${path} ${realPath} ${content?.length}\n`).update(content ?? '');
   }
   return hash.update(script).digest('hex');
 }
 
+/** Undefined for a path that cannot be read. */
 function contentOf(path) {
   try {
     // Most paths are missing, and an exception is slow.
-    return statOf(path) ? readFileSync(path) : 'nothing';
+    return statOf(path) ? readFileSync(path) : undefined;
   } catch (error) {
-    return error.code === 'EISDIR' ? `a folder at ${realpathSync(path)}` : 'nothing';
+    return error.code === 'EISDIR' ? 'a folder' : undefined;
   }
 }
 

@@ -71,7 +71,7 @@ function removeInternalDeclarations() {
 /**
  * Dependencies that are vendored into the package, with the exports that it uses. Vitest cannot load a package that this one depends on in
  * its pool `vmThreads`, a service that imports `holds/core` needs only Immutable.js, and the parser of EDN does not declare all that it
- * imports. The last three serve only `holds init`, and must not change which versions a project installs.
+ * imports. The last three serve only to read a project's settings, and must not change which versions a project installs.
  */
 const VENDORED = {
   acorn: 'parse, tokenizer',
@@ -79,7 +79,7 @@ const VENDORED = {
   'json-stable-stringify': 'default',
   'fastest-levenshtein': 'closest, distance',
   '@nextjournal/lezer-clojure': 'parser',
-  'get-tsconfig': 'createFilesMatcher, parseTsconfig',
+  'get-tsconfig': 'createFilesMatcher, createPathsMatcher, parseTsconfig',
   picomatch: 'default',
   yaml: 'parse',
 };

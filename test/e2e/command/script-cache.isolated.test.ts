@@ -10,7 +10,7 @@ import {
   writeFileSync,
 } from 'node:fs';
 import { tmpdir } from 'node:os';
-import { join, resolve } from 'node:path';
+import { dirname, join, resolve } from 'node:path';
 import { setTimeout } from 'node:timers/promises';
 import { afterEach, beforeEach, expect, test } from 'vitest';
 
@@ -25,7 +25,7 @@ beforeEach(() => {
   writeFileSync(inProject('package.json'), '{}');
   writeFileSync(inProject('checker/index.ts'), '');
   mkdirSync(inProject('node_modules'));
-  for (const name of ['immutable', 'acorn'])
+  for (const name of ['immutable', 'acorn', 'get-tsconfig'])
     symlinkSync(resolve('node_modules', name), inProject(`node_modules/${name}`));
   haveEsbuild(true);
   mkdirSync(inProject('models'));
@@ -125,6 +125,48 @@ test('a program is bundled again if an import resolves to another package', asyn
   packageAt('models/node_modules/dep', '"near"');
   expect(said()).toBe('near\n');
 });
+
+test.each([
+  ['tsconfig.json', '"paths": { "dep": ["./src/near.ts"] }', 'src/near.ts'],
+  [
+    'tsconfig.json',
+    '"paths": { "*": ["./none/*", "./src/*"] } /* a comment */,',
+    'src/dep/index.ts',
+  ],
+  ['jsconfig.json', '"baseUrl": "src"', 'src/dep.js'],
+])(
+  'a program is bundled again if %s has %s, and %s shadows a package',
+  async (config, options, file) => {
+    packageAt('node_modules/dep', '"far"');
+    programIs(`import dep from 'dep';\nconsole.log(dep);\n`);
+    writeFileSync(inProject(config), `{ "compilerOptions": { ${options} } }`);
+    await settled();
+    expect(said()).toBe('far\n');
+    haveEsbuild(false);
+    expect(said()).toBe('far\n');
+    haveEsbuild(true);
+    mkdirSync(dirname(inProject(file)), { recursive: true });
+    writeFileSync(inProject(file), 'export default "near";\n');
+    expect(said()).toBe('near\n');
+  },
+);
+
+test.each(['/index.ts', ''])(
+  'a program is bundled again if module%s becomes a link to an equal module with other imports',
+  async (linked) => {
+    for (const name of ['one', 'other']) {
+      mkdirSync(inProject(`${name}/module`), { recursive: true });
+      writeFileSync(inProject(`${name}/module/index.ts`), "export { name } from '../name.ts';\n");
+      writeFileSync(inProject(`${name}/name.ts`), `export const name = '${name}';\n`);
+    }
+    programIs(`import { name } from '../one/module/index.ts';\nconsole.log(name);\n`);
+    await settled();
+    expect(said()).toBe('one\n');
+    rmSync(inProject(`one/module${linked}`), { recursive: true });
+    symlinkSync(inProject(`other/module${linked}`), inProject(`one/module${linked}`));
+    expect(said()).toBe('other\n');
+  },
+);
 
 test('a program is bundled again if its package.json has changed', async () => {
   packageAt('node_modules/dep', '"one"');

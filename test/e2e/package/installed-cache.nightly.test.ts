@@ -61,7 +61,7 @@ beforeEach(() => {
   for (const name of ['index.d.ts', 'index.js']) write(`${HOLDS}/${name}`, '');
   cpSync('package.json', inProject('node_modules/holds/package.json'));
   writeCommand(1);
-  for (const name of ['immutable', 'acorn', 'esbuild']) linkPackage(name);
+  for (const name of ['immutable', 'acorn', 'esbuild', 'get-tsconfig']) linkPackage(name);
   write('package.json', '{}');
   // A first run that has to create this folder may cache nothing, since it changes node_modules.
   mkdirSync(inProject('node_modules/.cache'));

@@ -63,7 +63,7 @@ function createProject(chosen: typeof layout): void {
   );
   write('node_modules/dep/package.json', '{}');
   for (const writeOne of [writeHolds, writeHelper, writePackage, writeSpec]) writeOne(1);
-  for (const name of ['immutable', 'acorn', 'esbuild'])
+  for (const name of ['immutable', 'acorn', 'esbuild', 'get-tsconfig'])
     symlinkSync(resolve('node_modules', name), join(project, 'node_modules', name));
   // Files that are less than a second old are not cached.
   write('later.cjs', 'const { now } = Date; Date.now = () => now() + 10_000;');
