@@ -97,6 +97,10 @@ interface Frame {
 /** A line of a stack in V8's format: `at name (script:line:column)` or `at script:line:column`. */
 const FRAME = /^\s+at (?:async )?(?:(.+?) \((.+):(\d+):(\d+)\)|(.+):(\d+):(\d+))$/;
 
+/** Both the name and the script may contain " (", as in `spec (1).ts`, so a script that is an absolute path or a file's URL takes priority. */
+const FRAME_WITH_PATH =
+  /^(?!.*\(eval at )\s+at (?:async )?(.+) \(((?:\/|\\\\|[a-z]:[\\/]|file:).*):(\d+):(\d+)\)$/i;
+
 function framesOf(error: unknown): readonly Frame[] {
   if (typeof error !== 'object' || error === null) return [];
   const [stack, message] = [Reflect.get(error, 'stack'), Reflect.get(error, 'message')];
@@ -104,7 +108,7 @@ function framesOf(error: unknown): readonly Frame[] {
   // The message may quote the stack of another error.
   const calls = typeof message === 'string' ? stack.replace(message, '') : stack;
   return calls.split('\n').flatMap((text) => {
-    const [, name = '', ...groups] = FRAME.exec(text) ?? [];
+    const [, name = '', ...groups] = FRAME_WITH_PATH.exec(text) ?? FRAME.exec(text) ?? [];
     const [script, line, column] = groups.filter((group) => group !== undefined);
     return script === undefined
       ? []

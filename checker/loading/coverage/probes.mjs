@@ -47,9 +47,9 @@ export class Probes {
   #byNode = new Map();
 
   /** @param code a module as the bundler wrote it */
-  constructor(code, firstId) {
+  constructor(code, firstId, statements = statementsOf(code) ?? []) {
     this.#firstId = firstId;
-    this.statements = statementsOf(code);
+    this.statements = statements;
     for (const statement of this.statements) this.#visit(statement, undefined);
   }
 
@@ -190,12 +190,13 @@ export class Probes {
   }
 }
 
-/** A module with syntax that the parser lacks has no probes. */
-function statementsOf(code) {
+/** Undefined for a module with syntax that the parser lacks, which gets no probes. */
+export function statementsOf(code) {
   try {
-    return parse(code, { ecmaVersion: 'latest', ranges: true }).body;
+    return parse(code, { ecmaVersion: 'latest', ranges: true, allowAwaitOutsideFunction: true })
+      .body;
   } catch (error) {
-    if (error instanceof SyntaxError) return [];
+    if (error instanceof SyntaxError) return undefined;
     throw error;
   }
 }

@@ -35,3 +35,13 @@ test('the location of a caller is the innermost call in a user file', () => {
 test.each([undefined, 'a string', {}])('%s has no frames', (thrown) => {
   expect(userFrames(thrown)).toEqual([]);
 });
+
+test.each([
+  ['run', 'orders (1).ts'],
+  ['retry (fast)', 'orders.ts'],
+  ['GET (/orders)', 'shop (copy)/orders (1).ts'],
+  ['open (', 'open (.ts'],
+])('a frame may have the name "%s" and the file "%s"', (name, file) => {
+  const stack = `Error\n    at ${name} (${process.cwd()}/${file}:3:7)`;
+  expect(userFrames({ stack })).toEqual([{ name, file, line: 3 }]);
+});
