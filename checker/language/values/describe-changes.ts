@@ -1,6 +1,6 @@
 /** Describes how a value has changed, for traces and error messages. Values are canonical JSON. */
 
-import { groupBy } from '../collections.ts';
+import { groupBy, ownValue } from '../collections.ts';
 import { areEqualJson, type Json, stringifyJson } from './canonical.ts';
 import { formatJson } from './format.ts';
 import { decodeJson, isObject, type JsonObject } from './json.ts';
@@ -54,7 +54,7 @@ function isReordered(before: Json, after: Json): boolean {
 function diffRecords(before: JsonObject, after: JsonObject, path: string): readonly string[] {
   const names = Object.keys({ ...before, ...after });
   return names.flatMap((name) => {
-    const [old, current] = [before[name], after[name]];
+    const [old, current] = [ownValue(before, name), ownValue(after, name)];
     const childPath = fieldPath(path, name);
     const value = current ?? old ?? null;
     // `count + 7` would read like an increment, so only a record, such as a row, or an empty value is added or removed.
@@ -167,5 +167,5 @@ const joinWithSpaces = (...pieces: readonly string[]): string =>
 /** The names of the fields that do not have the same value in all of some objects. */
 export const varyingFields = (all: readonly JsonObject[]): readonly string[] =>
   [...new Set(all.flatMap(Object.keys))].filter(
-    (name) => new Set(all.map((fields) => stringifyJson(fields[name] ?? null))).size > 1,
+    (name) => new Set(all.map((fields) => stringifyJson(ownValue(fields, name) ?? null))).size > 1,
   );

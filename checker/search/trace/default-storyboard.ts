@@ -1,6 +1,6 @@
 /** Selects the content of the default storyboard, which summarises a long trace by its relevant fields and its most important steps. */
 
-import { filterEntries, fromKeys } from '../../language/collections.ts';
+import { filterEntries, fromKeys, ownValue } from '../../language/collections.ts';
 import { areEqualJson, type Json, stringifyJson } from '../../language/values/canonical.ts';
 import { describeChanges } from '../../language/values/describe-changes.ts';
 import { decodeJson, type JsonObject } from '../../language/values/json.ts';
@@ -51,7 +51,7 @@ export function fieldHistories(trace: Trace): readonly FieldHistory[] {
   const histories = ownersOf(trace).flatMap(({ owner, fieldsIn, isRead }, ownerIndex) => {
     const records = states.map(fieldsIn);
     return [...new Set(records.flatMap(Object.keys))].map((field) => {
-      const values = records.map((fields) => fields[field]);
+      const values = records.map((fields) => ownValue(fields, field));
       const steps = values.flatMap((now, index) =>
         index === 0 || isSame(values[index - 1], now) ? [] : index,
       );

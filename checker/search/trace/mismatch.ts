@@ -1,6 +1,6 @@
 /** Compares the JSON of a saved trace with the model's, so that a failed replay can say exactly where they differ. */
 
-import { minBy } from '../../language/collections.ts';
+import { minBy, ownValue } from '../../language/collections.ts';
 import { type Json, stringifyJson } from '../../language/values/canonical.ts';
 import { formatJson } from '../../language/values/format.ts';
 import { isList, isObject, type JsonObject } from '../../language/values/json.ts';
@@ -36,7 +36,7 @@ function compareObjects(
   const names = Object.keys({ ...trace, ...model });
   return names.flatMap((name) => {
     const fieldPath = path === '' ? name : `${path}.${name}`;
-    const [old, now] = [trace[name], model[name]];
+    const [old, now] = [ownValue(trace, name), ownValue(model, name)];
     if (old !== undefined && now !== undefined) return findMismatches(old, now, fieldPath);
     return old === now
       ? []

@@ -3,7 +3,7 @@
  * in every execution.
  */
 
-import { addTo } from '../../../language/collections.ts';
+import { addTo, ownValue } from '../../../language/collections.ts';
 import { ignoringErrors } from '../../../language/errors.ts';
 import { parseExactJson } from '../../../language/exact-json.ts';
 import { isObject } from '../../../language/validators.ts';
@@ -228,7 +228,7 @@ export function diff(actual?: Json, serial?: Json, path = ''): readonly DiffEntr
   }
   if (!isRecord(actual) || !isRecord(serial)) return [{ path, actual, serial }];
   return Object.keys({ ...actual, ...serial }).flatMap((key) =>
-    diff(actual[key], serial[key], childPath(path, key)),
+    diff(ownValue(actual, key), ownValue(serial, key), childPath(path, key)),
   );
 }
 
