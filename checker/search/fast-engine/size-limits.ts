@@ -18,6 +18,8 @@ export const sizeLimits = {
    * grows only with its interned values.
    */
   tableBytes: 2 ** 26,
+  /** The size in bytes of the pieces in which the kernel's memory grows, and in which it reuses that of results. */
+  chunkBytes: 2 ** 20,
   /** The number of entries that are always stored, even for a function whose inputs hardly ever repeat. */
   minEntries: 2 ** 14,
   /** The number of misses after which an action or invariant may be called without its memo table; see `Bypass`. */

@@ -136,6 +136,7 @@ function drawSizeLimits({ below, oneIn, pick }: RandomSource, states: number): P
     testsBeforeDirectCalls: 0,
     decodedCollections: 8 ** (review % 2),
     localViews: 4 ** (review % 4),
+    chunkBytes: [0, 256, 2 ** 20][(review + states) % 3]!,
     recentOrbits: 4 ** (review % 5),
     ...(oneIn(2) && { minCapacity: pick(1, 2), maxCapacity: pick(2, 8, 512) }),
   };

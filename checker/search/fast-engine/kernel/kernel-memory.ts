@@ -5,6 +5,7 @@
 
 import { sizeLimits } from '../size-limits.ts';
 import {
+  commit,
   type HashSource,
   instantiateKernel,
   type Kernel,
@@ -19,15 +20,17 @@ export const WORD = 4;
 /** The size of the cache of recent fingerprints; see `recent` in `source/expand.ts`. */
 const RECENT = 2 ** 15;
 
-/** Twice `sizeLimits.tableBytes`, so that the block that exceeds this limit still fits. Pages cost nothing until they are written. */
-const RESULT_REGION = 2 ** 27;
+/** The kernel reads whole vectors, which may reach this far past the end of a row or an entry. */
+const OVERREAD = 2 * FINGERPRINT;
 
 /** The size of a slot in bytes. */
 export type SlotSize = 1 | 2 | 4;
 
 type Slots = Uint8Array | Uint16Array | Int32Array;
 
-const ARRAYS: Readonly<Record<SlotSize, new (memory: SharedArrayBuffer) => Slots>> = {
+type SlotsClass = new (memory: SharedArrayBuffer, offset: number, length: number) => Slots;
+
+const ARRAYS: Readonly<Record<SlotSize, SlotsClass>> = {
   1: Uint8Array,
   2: Uint16Array,
   4: Int32Array,
@@ -36,6 +39,12 @@ const ARRAYS: Readonly<Record<SlotSize, new (memory: SharedArrayBuffer) => Slots
 /** An id does not fit into a slot. The search restarts with wider slots, and reuses the model's memoised results. */
 export class SlotOverflow extends Error {}
 
+/** A range of addresses for results. */
+interface Chunk {
+  readonly start: number;
+  readonly end: number;
+}
+
 /** A bump allocator. Addresses are in bytes, and nothing moves. */
 export class KernelMemory {
   readonly kernel: Kernel;
@@ -43,16 +52,21 @@ export class KernelMemory {
   model: KernelHost | undefined;
   /** Set if fingerprints depend on the contents of slots instead of their ids. */
   computeHash: HashSource | undefined;
-  /** Three views of the whole memory. */
-  readonly bytes: Uint8Array;
-  readonly ints: Int32Array;
-  readonly slots: Slots;
+  /** Three views of all that is allocated. An allocation may replace them, so read them after it: the old ones lack the new addresses. */
+  bytes: Uint8Array = new Uint8Array();
+  ints: Int32Array = new Int32Array();
+  slots: Slots = this.bytes;
   readonly slotSize: SlotSize;
   readonly rowSize: number;
   readonly #maxId: number;
-  /** The size of the results in the reusable region, which starts at `#results`. */
+  /** The size of the results since `clearResults`. */
   resultBytes = 0;
-  readonly #results: number;
+  readonly #memory = newMemory();
+  readonly #usedChunks: Chunk[] = [];
+  readonly #spareChunks: Chunk[] = [];
+  /** The free part of the last used chunk. */
+  #nextResult = 0;
+  #chunkEnd = 0;
   #end = 64;
   #tableCount = 0;
   #tableCapacity = 0;
@@ -60,18 +74,11 @@ export class KernelMemory {
 
   /** @param slots the number of slots in a row */
   constructor(slots: number, slotSize: SlotSize) {
-    const memory = newMemory();
-    this.bytes = new Uint8Array(memory.buffer);
-    this.ints = new Int32Array(memory.buffer);
-    this.slots = new ARRAYS[slotSize](memory.buffer);
     this.slotSize = slotSize;
-    this.#results = this.reserve(RESULT_REGION);
     this.#maxId = slotSize === 4 ? 2 ** 31 - 1 : sizeLimits.idsPerByte ** slotSize - 1;
     this.rowSize = FINGERPRINT + FINGERPRINT * Math.ceil((slotSize * slots) / FINGERPRINT);
-    // Empty buckets point to address 0, which must not look like an entry of any memo table.
-    this.ints[0] = -1;
     this.kernel = instantiateKernel(
-      memory,
+      this.#memory,
       () => this.model!,
       (slot, id) => this.computeHash!(slot, id),
     );
@@ -79,6 +86,8 @@ export class KernelMemory {
     this.kernel.rowSize.value = this.rowSize;
     this.kernel.slotsEnd.value = this.offsetOf(slots);
     this.kernel.recent.value = this.reserve(8 * RECENT);
+    // Empty buckets point to address 0, which must not look like an entry of any memo table.
+    this.ints[0] = -1;
     this.#rehash(sizeLimits.buckets);
   }
 
@@ -94,19 +103,37 @@ export class KernelMemory {
     return this.#allocate(address, bytes);
   }
 
-  /** Allocates uninitialised integers that stay valid until `clearResults`. Once the reusable region is full, they are permanent. */
+  /** Allocates uninitialised integers that stay valid until `clearResults`. */
   allocateResult(integers: number): number {
     const bytes = WORD * integers;
-    if (this.resultBytes + bytes > RESULT_REGION) return this.#allocate(this.#end, bytes);
+    if (this.#nextResult + bytes >= this.#chunkEnd) this.#startChunk(bytes);
     this.resultBytes += bytes;
-    return this.#results + this.resultBytes - bytes;
+    this.#nextResult += bytes;
+    return this.#nextResult - bytes;
+  }
+
+  #startChunk(bytes: number): void {
+    const index = this.#spareChunks.findLastIndex(({ start, end }) => end - start >= bytes);
+    const [spare] = index < 0 ? [] : this.#spareChunks.splice(index, 1);
+    const size = Math.max(bytes, sizeLimits.chunkBytes);
+    const chunk = spare ?? { start: this.reserve(size), end: this.#end };
+    this.#usedChunks.push(chunk);
+    this.#nextResult = chunk.start;
+    this.#chunkEnd = chunk.end;
   }
 
   #allocate(address: number, bytes: number): number {
-    if (address + bytes > this.bytes.length)
-      throw new RangeError('Array buffer allocation failed: no memory is left for memo tables');
+    if (address + bytes > this.bytes.length) this.#grow(address + bytes);
     this.#end = address + bytes;
     return address;
+  }
+
+  #grow(bytes: number): void {
+    const length = WORD * Math.ceil((bytes + sizeLimits.chunkBytes) / WORD);
+    const buffer = commit(this.#memory, length + OVERREAD);
+    this.bytes = new Uint8Array(buffer, 0, length);
+    this.ints = new Int32Array(buffer, 0, length / WORD);
+    this.slots = new ARRAYS[this.slotSize](buffer, 0, length / this.slotSize);
   }
 
   /** Copies integers into permanent memory, and returns their address. */
@@ -121,7 +148,8 @@ export class KernelMemory {
     const first = (this.kernel.buckets.value >>> 0) / WORD;
     this.ints.fill(0, first, first + this.kernel.bucketMask.value + 1);
     this.#entries = 0;
-    this.resultBytes = 0;
+    this.resultBytes = this.#nextResult = this.#chunkEnd = 0;
+    for (const chunk of this.#usedChunks.splice(0)) this.#spareChunks.push(chunk);
   }
 
   /** Dereferences a pointer. */

@@ -12,36 +12,35 @@ export function hashByContents(
   slots: number,
   contents: readonly SlotContent[],
 ): void {
-  const { ints, bytes, kernel } = memory;
   const descriptors = memory.reserve(DESCRIPTOR * slots);
   const tables = new Map<object, number>();
   for (const [index, { hashOfValue, isSplit }] of contents.entries()) {
     const table = getOrCreate(tables, hashOfValue, () => memory.reserve(2 * WORD));
     const descriptor = descriptors + DESCRIPTOR * (index + 1);
-    ints.set([table, isSplit ? 1 : 0], (descriptor + FINGERPRINT) / WORD);
+    memory.ints.set([table, isSplit ? 1 : 0], (descriptor + FINGERPRINT) / WORD);
   }
 
   function store(address: number, hash: Int32Array): void {
-    ints[address / WORD] = hash[0] || 1;
-    for (let word = 1; word < hash.length; word++) ints[address / WORD + word] = hash[word]!;
+    memory.ints[address / WORD] = hash[0] || 1;
+    for (let word = 1; word < hash.length; word++) memory.ints[address / WORD + word] = hash[word]!;
   }
 
   function cellOf(table: number, id: number): number {
-    const capacity = ints[table / WORD + 1]!;
+    const capacity = memory.ints[table / WORD + 1]!;
     if (id >= capacity) {
       const old = memory.addressAt(table);
       const cells = memory.reserve(FINGERPRINT * 2 * (id + 1));
-      bytes.copyWithin(cells, old, old + FINGERPRINT * capacity);
-      ints.set([cells, 2 * (id + 1)], table / WORD);
+      memory.bytes.copyWithin(cells, old, old + FINGERPRINT * capacity);
+      memory.ints.set([cells, 2 * (id + 1)], table / WORD);
     }
     return memory.addressAt(table) + FINGERPRINT * id;
   }
 
-  kernel.slotDescriptors.value = descriptors;
+  memory.kernel.slotDescriptors.value = descriptors;
   memory.computeHash = (slot, id) => {
     const { hashOfValue, hashOfPlace } = contents[slot - 1]!;
     const descriptor = descriptors + DESCRIPTOR * slot;
-    if (ints[descriptor / WORD] === 0) store(descriptor, hashOfPlace());
+    if (memory.ints[descriptor / WORD] === 0) store(descriptor, hashOfPlace());
     const cell = cellOf(memory.addressAt(descriptor + FINGERPRINT), id);
     store(cell, hashOfValue(id));
     return cell;

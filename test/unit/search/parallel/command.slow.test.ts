@@ -1,7 +1,9 @@
+import { spawn } from 'node:child_process';
 import { readdirSync } from 'node:fs';
-import { join } from 'node:path';
+import { join, resolve } from 'node:path';
 import { expect, test } from 'vitest';
-import { interruptAt, started } from '../../commands/cli/started.ts';
+import { defaultThreads } from '../../../../checker/commands/cli/search-scopes.ts';
+import { ended, interruptAt, started } from '../../commands/cli/started.ts';
 import { CHECKER, projectWith } from '../../loading/door.ts';
 
 // The command has the thread id 1, and the first thread of its search has 2.
@@ -122,4 +124,21 @@ test.each([
   const { code, out, err } = await check(name, { NODE_OPTIONS: '--max-old-space-size=128' });
   expect((out + err).replaceAll(/\s+/g, ' ')).toContain(message);
   expect(code).toBe(expected);
+});
+
+// This limit counts pages that are writable but untouched, as the commit limit of Windows does.
+test.runIf(process.platform === 'linux')(
+  'four threads fit into 3 GB of writable memory',
+  async () => {
+    const command = [process.execPath, resolve('checker/commands/cli/holds.mjs'), 'check', 'cube'];
+    const options = '--strategy parallel --workers 4 --set size=20 --format json'.split(' ');
+    const limited = ['-c', 'ulimit -d 3145728 && exec "$@"', 'sh', ...command, ...options];
+    const { out, err } = await ended(spawn('sh', limited, { cwd: project }));
+    expect(JSON.parse(out), err).toMatchObject({ outcome: 'holds', states: 21 ** 3, workers: 4 });
+  },
+);
+
+test('a machine with 256 cores gets no more threads than --workers allows', () => {
+  const counts = [8, 256].map((cores) => defaultThreads({ cores, megabytes: 2 ** 20 }));
+  expect(counts).toEqual([8, 64]);
 });
