@@ -19,7 +19,13 @@ export interface StatePart {
   /** How often that maximum rose; 0 if it did so only at the start of the search, or if the number of processes limits it. */
   readonly rises: number;
   readonly isCollection?: boolean;
+  /** For the JSON report: if it is growing, its lowest positive values or sizes, in ascending order. */
+  readonly lowest?: readonly number[];
+  /** For the JSON report: what follows the name in an expression for its size, if it is always a number or a collection that can grow. */
+  readonly accessor?: '' | '.size' | '.length' | undefined;
 }
+
+const MAX_LOWEST = 32;
 
 /** What the fast engine has learnt about a model whose search has not finished. */
 export interface StateProfile {
@@ -85,27 +91,42 @@ export function statePartsOf(
       .map((value) => ({ ...value, index })),
   );
   return [...groupBy(measured, ({ name }) => name)].flatMap(([name, all]) => {
-    let [early, late, rises] = [0, 0, 0];
-    for (const value of all) {
-      if (value.size > late && value.index > 0 && !value.isLimited) rises++;
-      late = Math.max(late, value.size);
-      if (value.index < states.length / 2) early = late;
-    }
+    let { early, late, rises } = growthOf(all, states.length);
     const values = new Set(
       all.map(({ json }) => (typeof json === 'object' ? stringifyJson(json) : json)),
     ).size;
     if (all.some(({ size, index }) => size === late && index < opening)) rises = 0;
     const isCollection = all.some(({ json, size }) => size > 0 && typeof json === 'object');
-    const part: StatePart = { name, values, most: [early, late], rises, isCollection };
-    return name.endsWith(KEYS) && !isGrowing(part) ? [] : part;
+    const accessor = commonAccessor(all);
+    const part: StatePart = { name, values, most: [early, late], rises, isCollection, accessor };
+    if (isGrowing(part)) return { ...part, lowest: lowestSizes(all) };
+    return name.endsWith(KEYS) ? [] : part;
   });
 }
 
-interface MeasuredValue {
-  readonly name: string;
+interface MeasuredValue extends Pick<StatePart, 'name' | 'accessor'> {
   readonly json: Json;
   readonly size: number;
   readonly isLimited?: boolean;
+}
+
+const lowestSizes = (all: readonly MeasuredValue[]): readonly number[] =>
+  [...new Set(all.map(({ size }) => size))]
+    .filter((size) => size > 0)
+    .sort((a, b) => a - b)
+    .slice(0, MAX_LOWEST);
+
+const commonAccessor = ([first, ...others]: readonly MeasuredValue[]) =>
+  others.every(({ accessor }) => accessor === first?.accessor) ? first?.accessor : undefined;
+
+function growthOf(all: readonly (MeasuredValue & { readonly index: number })[], states: number) {
+  let [early, late, rises] = [0, 0, 0];
+  for (const value of all) {
+    if (value.size > late && value.index > 0 && !value.isLimited) rises++;
+    late = Math.max(late, value.size);
+    if (value.index < states / 2) early = late;
+  }
+  return { early, late, rises };
 }
 
 function noticesPart(json: Json): MeasuredValue {
@@ -133,14 +154,22 @@ function networkParts(json: Json): readonly MeasuredValue[] {
 
 function flattenParts(name: string, json: Json): readonly MeasuredValue[] {
   const shape = decodeJson(json);
-  const collection = (elements: readonly Json[], key?: Json): readonly MeasuredValue[] => [
+  const collection = (elements: readonly Json[], key?: Json): readonly MeasuredValue[] => {
     // A set of processes, or a map from them, is no larger than the system.
-    { name, json, size: elements.length, isLimited: isObject(key) && '#id' in key },
-    ...elements.flatMap((element) => flattenParts(`${name}[]`, element)),
-  ];
+    const isLimited = hasTag(key, '#id');
+    const accessor = hasTag(json, '#array') ? '.length' : '.size';
+    return [
+      { name, json, size: elements.length, ...(isLimited ? { isLimited } : { accessor }) },
+      ...elements.flatMap((element) => flattenParts(`${name}[]`, element)),
+    ];
+  };
   switch (shape.kind) {
     case 'scalar':
-      return [{ name, json, size: typeof json === 'number' ? json : 0 }];
+      return [
+        typeof json === 'number'
+          ? { name, json, size: json, accessor: '' }
+          : { name, json, size: 0 },
+      ];
     case 'list':
       return collection(shape.items);
     case 'set':
@@ -164,3 +193,5 @@ function flattenParts(name: string, json: Json): readonly MeasuredValue[] {
     }
   }
 }
+
+const hasTag = (json: Json | undefined, tag: string): boolean => isObject(json) && tag in json;

@@ -26,3 +26,19 @@ test('the parts of states: one for all processes of a role, and one for the memb
     { name: 'any message.kind', values: 1 },
   ]);
 });
+
+test('for the JSON report, a part has an accessor, and a growing one its lowest sizes', () => {
+  const states = [0, 1, 2, 3, 5].map((round) => ({
+    round,
+    name: 'a',
+    array: canonicalJson(Array(round).fill('x')),
+    list: canonicalJson(List(['x'])),
+  }));
+  const parts = statePartsOf(states).filter(({ name }) => !name.endsWith('[]'));
+  expect(parts.map(({ name, accessor, lowest }) => [name, accessor, lowest])).toEqual([
+    ['round', '', [1, 2, 3, 5]],
+    ['name', undefined, undefined],
+    ['array', '.length', [1, 2, 3, 5]],
+    ['list', '.size', undefined],
+  ]);
+});
