@@ -17,7 +17,7 @@ import { limitsAfter } from '../search/limits/stopwatch.ts';
 import { combineScopeResults } from '../search/scope-results.ts';
 import type { SearchRunner } from '../search/search-runner.ts';
 import { startAll } from './batch.ts';
-import { excuseBranches, refuteVacuity, type VariantSource } from './caught-variants.ts';
+import { excuseUnusedCode, refuteVacuity, type VariantSource } from './caught-variants.ts';
 
 /** `strategy`, `seed` and `limits.states` default to the search that the variant declares. The limits apply to all scopes together. */
 interface SpecCheckOptions extends Omit<SearchOptions, 'strategy' | 'seed'> {
@@ -113,8 +113,8 @@ async function withVariantEvidence(
     return report;
   };
   const source = { ...variants, search, limits: remainingLimits(limits, results), signal };
-  return excuseBranches(
-    configuration,
+  return excuseUnusedCode(
+    configurations,
     await refuteVacuity(configurations, results, source),
     source,
   );

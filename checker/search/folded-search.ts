@@ -163,6 +163,8 @@ function combine(
 const isCutOff = ({ stopped }: EngineResult): boolean =>
   stopped === 'interrupted' || stopped === 'time';
 
+export const REACHED_LIMIT = 'it reached its limit on';
+
 function explainFailure({
   stopped,
   complete,
@@ -170,7 +172,7 @@ function explainFailure({
   properties,
 }: EngineResult): string | undefined {
   if (stopped === 'interrupted') return 'it was interrupted';
-  if (stopped !== undefined) return `it reached its limit on ${stopped}`;
+  if (stopped !== undefined) return `${REACHED_LIMIT} ${stopped}`;
   if (!complete) return undefined;
   const rejected = properties.find(({ reason }) => reason === REJECTED_BY_REPLAY);
   const pruning = limits.filter(({ cut }) => cut > 0).map(({ name }) => name);

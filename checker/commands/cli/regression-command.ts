@@ -49,6 +49,7 @@ import {
 import { collectSpecResults, type SpecResults } from '../../output/report/spec-results.ts';
 import { violates } from '../../search/combined-result.ts';
 import { runBatch } from '../batch.ts';
+import { findBrokenVariants } from '../broken-variants.ts';
 import type { Files } from '../io/files.ts';
 import { formatJsonOutput } from '../io/version.ts';
 import { compareFiles, traceEquivalence } from '../result-files/compare-files.ts';
@@ -229,8 +230,14 @@ async function runChecks(
   context: CommandContext,
 ) {
   const { io } = context;
-  const plan = specs.flatMap(withVariants);
-  const width = maxLength([...loadErrors, ...plan].map(checkName));
+  const buildErrors = specs.flatMap((spec) =>
+    findBrokenVariants(spec).map(({ variant, error }) => toCheckError(error, spec, variant)),
+  );
+  const errors = [...loadErrors, ...buildErrors];
+  const plan = specs
+    .filter(({ name }) => !buildErrors.some(({ spec }) => spec === name))
+    .flatMap(withVariants);
+  const width = maxLength([...errors, ...plan].map(checkName));
   const rows: RegressionRow[] = [];
   const finish = (row: RegressionRow) => {
     rows.push(row);
@@ -238,7 +245,7 @@ async function runChecks(
       io.out.write(fitTo(io.out, () => regressionLines(row, width, coloursFor(io.out))));
   };
   const isInterrupted = await interruptible(io, async (signal) => {
-    for (const loadError of loadErrors) finish(loadError);
+    for (const error of errors) finish(error);
     const search: SearchSpec = (spec, scopes) =>
       searchScopes(
         scopes,
@@ -266,7 +273,7 @@ async function runChecks(
     }
     return signal.aborted;
   });
-  return { rows, planned: loadErrors.length + plan.length, width, isInterrupted };
+  return { rows, planned: errors.length + plan.length, width, isInterrupted };
 }
 
 /** A spec with its guarantees; none if it cannot be configured, which its check reports. */

@@ -1,6 +1,7 @@
-import { expect, test } from 'vitest';
+import { describe, expect, test } from 'vitest';
 import { check } from '../../../checker/commands/library/check.ts';
 import {
+  choice,
   each,
   eachPair,
   integer,
@@ -11,6 +12,7 @@ import {
   vocabulary,
 } from '../../../checker/index.ts';
 import { checkConfiguration } from '../../../checker/search/check.ts';
+import type { Diagnostic } from '../../../checker/search/engine/diagnostic.ts';
 import { run } from './cli/fake-io.ts';
 
 const { role, protocol, step } = vocabulary<never, 'node'>();
@@ -115,4 +117,61 @@ test.each([
     variants: { bug: { set: { mayCommit: true, crash: 2, restart: 2 }, violates: 'it boots' } },
   });
   expect(await vacuousIn(checked)).toEqual(vacuous);
+});
+
+describe('a handler that only the counterexample of a variant runs', () => {
+  type Message = { kind: 'take' | 'peek' | 'isFree' | 'put' | 'clear' };
+  const { role, protocol, step, send } = vocabulary<Message, 'store' | 'client'>();
+  const store = role({
+    initial: () => 0,
+    on: {
+      take: (owners) => owners === 0 && step(1),
+      peek: (owners, { from }) => owners === 0 && step(owners, send(from, { kind: 'isFree' })),
+      put: (owners) => step(owners + 1),
+      clear: (owners) => step(owners - 1),
+    },
+  });
+  const client = (kind: 'take' | 'peek') =>
+    role<'idle' | 'asked'>({
+      initial: () => 'idle',
+      actions: { ask: (at) => at === 'idle' && step('asked', send('store', { kind })) },
+      on: { isFree: (at) => step(at, send('store', { kind: 'put' })) },
+    });
+  const slot = protocol({
+    name: 'slot',
+    parameters: { request: choice('take', 'peek') },
+    roles: ({ request }) => ({
+      store: { count: 1, role: store },
+      client: { count: 2, role: client(request) },
+    }),
+  });
+  const specOf = (accept = {}) =>
+    spec(slot, {
+      about: 'a slot is taken in one request, or in two',
+      properties: [
+        invariant(
+          'one owner',
+          each('store', (owners) => owners <= 1),
+        ),
+      ],
+      variants: { bug: { set: { request: 'peek' }, violates: 'one owner' } },
+      accept,
+    });
+  const warningsOf = async (subject: Spec) => {
+    const { out } = await run(['check', 'slot', '--format', 'json'], [subject]);
+    const { diagnostics }: { diagnostics: Diagnostic[] } = JSON.parse(out);
+    return diagnostics.flatMap(({ severity, subject }) => (severity === 'warning' ? subject : []));
+  };
+
+  test('gets no warning, unlike one that nothing runs', async () => {
+    expect(await warningsOf(specOf())).toEqual(['receive clear']);
+    const { diagnostics } = await check(specOf());
+    const unused = diagnostics.filter(({ code }) => code === 'action-never-taken');
+    expect(unused.map(({ subject }) => subject)).toEqual(['receive clear']);
+  });
+
+  test('may still be accepted', async () => {
+    const accepting = specOf({ 'action-never-taken: receive put': 'only the variant sends it' });
+    expect(await warningsOf(accepting)).toEqual(['receive clear']);
+  });
 });
