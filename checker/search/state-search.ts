@@ -1,4 +1,5 @@
 import { withPrefixSupport } from './continuation/search-after-prefix.ts';
+import { skippingReachedWitnesses } from './engine/reached-witnesses.ts';
 import type { EngineResult } from './engine/result.ts';
 import { searchWithEngine } from './engine-pipeline.ts';
 import { fastEngine } from './fast-engine/index.ts';
@@ -28,7 +29,11 @@ export const stateSearch: SearchKind<EngineResult> = {
   async search(configuration, options) {
     const engine = options.engine === 'reference' ? referenceEngine : fastEngine;
     const seconds = startStopwatch();
-    const result = await searchWithEngine(withPrefixSupport(engine), configuration, options);
+    const result = await searchWithEngine(
+      skippingReachedWitnesses(withPrefixSupport(engine)),
+      configuration,
+      options,
+    );
     const remaining = () => ({ ...options, limits: limitsAfter(options.limits, seconds()) });
     const shortened = await withFewerFaultsInAll(engine, configuration, result, remaining());
     return withFoldedSearch(configuration, shortened, remaining());

@@ -10,8 +10,8 @@ import type { Configuration } from '../../language/spec/configuration.ts';
 import type { Exploration } from '../engine/engine.ts';
 import { checkDeadline } from '../limits/deadline.ts';
 import { isDeadlock } from '../semantics/configured-system.ts';
-import { type PredicateInput, reasonOf } from '../semantics/evaluate-predicate.ts';
-import { type ModelExecution, statesOf } from '../trace/execution.ts';
+import { reasonOf } from '../semantics/evaluate-predicate.ts';
+import { inputAt, type ModelExecution, statesOf } from '../trace/execution.ts';
 import { confirmLasso } from '../trace/lasso.ts';
 import type { SearchPath } from '../trace/trace.ts';
 
@@ -69,14 +69,4 @@ function violatedByLasso(
   return configuration.properties.flatMap((property, index) =>
     isViolated(property) ? [[index, prefix]] : [],
   );
-}
-
-function inputAt({ system, start, steps }: ModelExecution, length: number): PredicateInput {
-  const last = steps[length - 1];
-  if (last === undefined) return { state: system.view(start), isStart: true };
-  const before = steps[length - 2]?.target ?? start;
-  const state = system.view(last.target);
-  return system.key(before) === system.key(last.target)
-    ? { state }
-    : { state, before: system.view(before), step: last.step };
 }

@@ -13,6 +13,14 @@ import type { VectorSuccessor } from '../fast-engine/steps/steps.ts';
 import type { ConcreteExecution } from './execution.ts';
 import { withTimersDue } from './timers.ts';
 
+/** An execution after which a function throws. */
+export interface FailingExecution {
+  readonly error: FunctionFailed;
+  readonly execution: ConcreteExecution;
+  /** Whether a property throws on the last step. The trace then ends before that step. */
+  readonly isInLastStep: boolean;
+}
+
 /** Builds traces, and remembers the first exception that it meets. */
 export class TraceBuilder {
   failure: { readonly error: FunctionFailed; readonly trace: VectorTrace } | undefined;
@@ -42,9 +50,12 @@ export class TraceBuilder {
   }
 
   /** Records that a function throws at the end of an execution. */
-  addFailure(execution: ConcreteExecution, error: FunctionFailed): void {
+  addFailure({ execution, error, isInLastStep }: FailingExecution): void {
     const trace = this.traceOf(execution);
-    if (trace !== undefined) this.#failAfter(trace, error);
+    if (trace === undefined) return;
+    if (isInLastStep)
+      this.failure ??= { error, trace: { ...trace, steps: trace.steps.slice(0, -1) } };
+    else this.#failAfter(trace, error);
   }
 
   /** If it is the handler of a timer that throws, the trace continues until that timer is due. */

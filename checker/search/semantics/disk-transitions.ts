@@ -8,6 +8,7 @@ import type { Successors, TransitionContext } from './process-step.ts';
 import { actions, deliveries, dueTimers, notices } from './process-transitions.ts';
 import type { ProtocolState } from './protocol-state.ts';
 import { tornWriteIn } from './transition.ts';
+import type { Successor } from './transition-system.ts';
 
 /** A crash that no durable field or timer survives. */
 export function diskLoss(context: TransitionContext): Successors {
@@ -19,7 +20,7 @@ export function diskLoss(context: TransitionContext): Successors {
 /** A crash inside a step, which has consumed its message and written some durable fields, but has sent nothing. */
 export function tornWrites(
   context: TransitionContext,
-  isWithinBounds: (state: ProtocolState) => boolean,
+  isUnpruned: (step: Successor<ProtocolState>) => boolean,
 ): Successors {
   const { processState: before, process, environment, index } = context;
   if (!isAmong(process.roleName, environment.crashing)) return [];
@@ -29,7 +30,7 @@ export function tornWrites(
     const after = target.processes[index]!;
     const change = { before: before.local, after: after.local, sends: sent.length > 0 };
     const parts = partialWrites(process.role, change, environment.writeOrder[process.roleName]);
-    if (parts.length === 0 || !isWithinBounds(target)) return [];
+    if (parts.length === 0 || !isUnpruned(interrupted)) return [];
     return parts
       .flatMap((writes) =>
         crash(context, tornWriteIn(transition, writes), {

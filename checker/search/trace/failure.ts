@@ -1,13 +1,19 @@
 /** Reproduces an exception of the user's code, or a failed task, at the end of an execution, so that it can be reported as a violation. */
 
-import { callNamed, FunctionFailed, stackOf } from '../../language/errors.ts';
+import { range } from '../../language/collections.ts';
+import { callNamed, FunctionFailed, ignoringErrors, stackOf } from '../../language/errors.ts';
 import type { StackFrame } from '../../language/findings/source-location.ts';
 import type { Subject } from '../../language/model/subject.ts';
 import { type Predicate, type Property, predicatesOf } from '../../language/property/property.ts';
 import type { Configuration } from '../../language/spec/configuration.ts';
 import { exceededBound, isDeadlock } from '../semantics/configured-system.ts';
-import { casesOf, type PredicateInput } from '../semantics/evaluate-predicate.ts';
-import { lastStateOf, type ModelExecution } from './execution.ts';
+import {
+  casesOf,
+  isWitness,
+  type PredicateInput,
+  reasonOf,
+} from '../semantics/evaluate-predicate.ts';
+import { inputAt, lastStateOf, type ModelExecution } from './execution.ts';
 
 /** Enough frames to reach the user's code from within Immutable.js. */
 const STACK_DEPTH = 100;
@@ -49,7 +55,11 @@ function evaluateAll(configuration: Configuration, execution: ModelExecution): v
       system.key(target) !== system.key(last);
     return isChecked ? [{ state: after, before: state, step }] : [];
   });
-  for (const property of configuration.properties) {
+  // The search may have reached a witness elsewhere, so any other exception is the more likely one.
+  const properties = configuration.properties
+    .filter((property) => stepsToWitness(property, execution) === undefined)
+    .sort((a, b) => Number(isWitness(a.kind)) - Number(isWitness(b.kind)));
+  for (const property of properties) {
     if (property.kind === 'deadlock-free' && !isDeadlock(successors)) continue;
     const inputs = STATE_PREDICATES.includes(property.predicate.type) ? [] : steps;
     callNamed(
@@ -57,6 +67,18 @@ function evaluateAll(configuration: Configuration, execution: ModelExecution): v
       () => evaluateCases(property, [{ state, isStart: execution.steps.length === 0 }, ...inputs]),
     );
   }
+}
+
+/** The number of steps after which an execution reaches a witness, if it does so before the properties of its last state are evaluated. */
+export function stepsToWitness(
+  property: Property<Subject>,
+  execution: ModelExecution,
+): number | undefined {
+  if (!isWitness(property.kind)) return undefined;
+  const end = execution.steps.length + (property.kind === 'reachable-step' ? 1 : 0);
+  return range(0, end).find(
+    (length) => ignoringErrors(() => reasonOf(property, inputAt(execution, length))) !== undefined,
+  );
 }
 
 const STATE_PREDICATES: readonly Predicate['type'][] = ['state', 'each', 'pair'];

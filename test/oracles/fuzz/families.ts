@@ -3,6 +3,7 @@ import { anyNetworkSpec, anyNetworkSpecWithTimers } from './any-network/protocol
 import { earlyReplySpec, roundSpec } from './any-network/round-protocols.ts';
 import { signedSpec } from './any-network/signed-protocols.ts';
 import { compareWithNaive, diskFaults } from './disk-faults/compare.ts';
+import { compareExceptions, exceptions } from './exceptions/compare.ts';
 import { bags } from './families/bags.ts';
 import { choices } from './families/choices.ts';
 import { collections } from './families/collections.ts';
@@ -55,6 +56,7 @@ export const FAMILIES: readonly Family[] = [
   { name: 'rising-protocols', draw: risingProtocols, weight: 1, trials: 1 },
   { name: 'disk-faults', draw: diskFaults, weight: 4, trials: 3, crossCheck: compareWithNaive },
   { name: 'sockets', draw: sockets, weight: 4, trials: 3, crossCheck: compareWithSockets },
+  { name: 'exceptions', draw: exceptions, weight: 2, trials: 3, crossCheck: compareExceptions },
   { name: 'any-network', draw: anyNetworkSpec, weight: 1, trials: 1 },
   { name: 'any-network-timers', draw: anyNetworkSpecWithTimers, weight: 1, trials: 1 },
   { name: 'any-network-rounds', draw: roundSpec, weight: 1, trials: 1 },

@@ -1,7 +1,13 @@
 /** Tests that a model and its properties are pure, by evaluating them in a state and in a structurally equal clone of it. */
 
 import { addTo } from '../../../language/collections.ts';
-import { callNamed, FunctionFailed, ImpurityError, ModelError } from '../../../language/errors.ts';
+import {
+  callNamed,
+  FunctionFailed,
+  ImpurityError,
+  ignoringErrors,
+  ModelError,
+} from '../../../language/errors.ts';
 import type { Predicate } from '../../../language/property/property.ts';
 import type { Configuration } from '../../../language/spec/configuration.ts';
 import { canonicalJson, type Json, stringifyJson } from '../../../language/values/canonical.ts';
@@ -21,6 +27,8 @@ type Results = ReadonlyMap<string, readonly Result[]>;
 
 /** Results are compared by `key`. If that is not readable, `json` is shown instead. */
 type Result = { readonly key: string; readonly json?: Json; readonly transition?: Transition };
+
+const EXCEPTION: Result = { key: 'an exception' };
 
 /**
  * Evaluates the model and its spec in a state and in its clone.
@@ -82,9 +90,12 @@ function evaluateAll(
   const results = new Map<string, Result[]>();
   const record = (name: string, evaluate: () => Result) =>
     addTo(results, name, tryEvaluate(name, evaluate));
+  // These calls include pruned steps and reached witnesses. The search reports the errors that count.
+  const recordOptional = (name: string, evaluate: () => Result) =>
+    record(name, () => ignoringErrors(evaluate) ?? EXCEPTION);
   const evaluateProperties = (input: PredicateInput) => {
     for (const property of properties)
-      record(`property "${property.name}"`, () => ({
+      recordOptional(`property "${property.name}"`, () => ({
         key: String(isEachTrue(property.predicate, input)),
       }));
   };
@@ -111,7 +122,7 @@ function evaluateAll(
     evaluateProperties({ state: after, before, step });
     if (step === undefined || model.kind === 'system') continue;
     const { role, self, kind } = step;
-    record(`history note of role ${role}`, () => {
+    recordOptional(`history note of role ${role}`, () => {
       const event = model.history?.observers[role]?.(step.before, step.after, self, kind);
       return { key: canonicalKey(event), json: canonicalJson(event) };
     });
@@ -133,7 +144,7 @@ function tryEvaluate(name: string, evaluate: () => Result): Result {
       () => withCallsForbidden(name, evaluate),
     );
   } catch (error) {
-    if (error instanceof FunctionFailed) return { key: 'an exception' };
+    if (error instanceof FunctionFailed) return EXCEPTION;
     throw error;
   }
 }

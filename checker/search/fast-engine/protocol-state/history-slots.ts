@@ -1,6 +1,7 @@
 /** Stores a protocol's history (ghost) variable in slots of the fast engine's state vector, and memoises how each event updates it. */
 
 import { pairsOf } from '../../../language/collections.ts';
+import type { ModelError } from '../../../language/errors.ts';
 import type { ProtocolInstance } from '../../../language/model/instance.ts';
 import type { Json } from '../../../language/values/canonical.ts';
 import { isPlain } from '../../../language/values/canonical-key.ts';
@@ -61,6 +62,9 @@ export class HistorySlots {
   readonly #firstSlot: number;
   /** The writes of events, indexed by the results of `#record`. */
   readonly #writes: Writes[] = [];
+  readonly #eventValues: Interner;
+  /** The errors of `failingEvent`, by event. */
+  readonly #failures = new Map<number, ModelError>();
 
   constructor(
     protocol: ProtocolInstance,
@@ -85,6 +89,7 @@ export class HistorySlots {
     // The history follows the processes and the fault state.
     this.#firstSlot = processes.length + 1;
     this.#events = new EventComponents(this.#firstSlot);
+    this.#eventValues = events;
     if (history !== undefined && slots !== undefined) {
       const location = `${model}: history record`;
       const modelFunction: ModelFunction<Writes> = {
@@ -131,6 +136,13 @@ export class HistorySlots {
     return this.#slots?.hasKeyContaining(substrings) ?? false;
   }
 
+  /** The event of a step whose note has failed. Recording it throws the error, or a similar one, so that symmetric steps share their event. */
+  failingEvent(role: string, error: ModelError): number {
+    const event = this.#eventValues.idOf(`<${error.constructor.name} in the note of ${role}>`);
+    if (!this.#failures.has(event)) this.#failures.set(event, error);
+    return event;
+  }
+
   /** A copy of a state with the event recorded in its history. */
   after(state: Int32Array, event: number): Int32Array {
     const next = state.slice();
@@ -140,6 +152,7 @@ export class HistorySlots {
 
   /** The slots of the history that an event changes, with their new ids. */
   record(state: Int32Array, event: number): readonly (readonly [slot: number, id: number])[] {
+    if (this.#failures.has(event)) throw this.#failures.get(event);
     this.#events.event = event;
     return this.#record === undefined ? [] : pairsOf(this.#writes[this.#record.evaluate(state)]!);
   }

@@ -27,4 +27,9 @@ export interface Steps extends KernelHost {
    * @param newStates the size of the block, or 0 if its states may come up many times
    */
   beforeBlock(newStates: number): void;
+  /**
+   * From now on, a step whose history fails keeps the old history, because a state constraint may yet prune it.
+   * @returns a function to call for each step that is not pruned, with the row of its source. It throws the failure, if there is one
+   */
+  deferFailures?(): ((row: number, label: number) => void) | undefined;
 }
