@@ -12,6 +12,7 @@ import {
   readCompilerConfig,
   reasonToHide,
 } from './example-location.mjs';
+import { planAttributes } from './git-attributes.mjs';
 import {
   foldersUpFrom,
   isNewProject,
@@ -46,6 +47,7 @@ export const TSCONFIG = `{
  * @typedef {object} Plan
  * @property {Map<string, string>} files the new files, by their paths in the project
  * @property {Map<string, string>} [traces] the new traces of its variants, which only save time
+ * @property {Map<string, Uint8Array>} [attributes] the extended .gitattributes, if it needs to be
  * @property {string[]} [kept] the modules of the example that the project has in an edited form
  * @property {string | undefined} [reason] why they are in the hidden folder, if they are
  */
@@ -87,7 +89,8 @@ export function planExample(project, example) {
   const missing = (entries) =>
     new Map(entries.filter(([path]) => !existsSync(join(project, path))));
   const traces = [...sources.keys()].flatMap((source) => readTraces(source, root));
-  return { files: missing([...files, ...settings]), traces: missing(traces), kept, reason };
+  const optional = { traces: missing(traces), attributes: planAttributes(project) };
+  return { files: missing([...files, ...settings]), ...optional, kept, reason };
 }
 
 /**
@@ -153,11 +156,19 @@ function readWithImports(path, sources = new Map()) {
  * Carries out a plan in the current folder. Returns whether package.json has gained a dependency, which must then be installed.
  * @param {Plan} plan
  */
-export function writeExample({ files, traces = new Map(), kept = [], reason }) {
+export function writeExample({
+  files,
+  traces = new Map(),
+  attributes = new Map(),
+  kept = [],
+  reason,
+}) {
   const manifest = readManifest('.');
   const updated = withImmutable(manifest);
   const [indent = '  '] = /^[ \t]+(?=")/m.exec(readText('package.json', '')) ?? [];
-  const changes = new Map([...files, ...traces]);
+  /** @type {[string, string | Uint8Array][]} */
+  const planned = [...files, ...traces, ...attributes];
+  const changes = new Map(planned);
   if (updated !== manifest)
     changes.set('package.json', `${JSON.stringify(updated, null, indent)}\n`);
   writeAll(changes);

@@ -54,7 +54,7 @@ function init(files: Readonly<Record<string, string | Buffer>>, ...args: readonl
     readdirSync(project, { recursive: true, encoding: 'utf8' })
       .filter((name) => /\.\w+$/.test(name))
       .sort();
-  return { ...again(), again, names, read };
+  return { ...again(), again, names, read, project };
 }
 
 const MANIFEST = '{\n\t"dependencies": { "holds": "1" }\n}\n';
@@ -63,6 +63,7 @@ test('an example is written, and Immutable.js is added beside Holds, also after 
   const { code, names, read } = init({ 'package.json': `\uFEFF${MANIFEST}` });
   expect(code).toBe(0);
   const added = [
+    '.gitattributes',
     '.gitignore',
     'models/package.json',
     'package.json',
@@ -121,6 +122,40 @@ test.each([
 test('a trace that the project has is kept', () => {
   const { code, read } = init({ [TRACE]: 'ours' }, '--example', 'raft');
   expect([code, read(TRACE)]).toEqual([0, 'ours']);
+});
+
+test.each([
+  ['missing', undefined],
+  ['without a final line break', Buffer.from('*.png binary')],
+  ['from Windows', Buffer.from('\uFEFF*.png binary\r\n')],
+  ['in Latin-1', Buffer.from('# café\n*.png binary\n', 'latin1')],
+])('a .gitattributes that is %s keeps its bytes, and marks traces as generated', (_, bytes) => {
+  const { project } = init({ ...APP, ...(bytes && { '.gitattributes': bytes }) });
+  const after = readFileSync(join(project, '.gitattributes'));
+  expect(after.subarray(0, bytes?.length ?? 0)).toEqual(bytes ?? Buffer.alloc(0));
+  const git = (...args: string[]) => spawnSync('git', args, { cwd: project, encoding: 'utf8' });
+  git('init');
+  const paths = ['a/b.json', 'a/b/c.svg', 'a/README.md', 'results.json'];
+  const { stdout, stderr } = git(
+    'check-attr',
+    '--all',
+    'a.png',
+    ...paths.map((path) => `counterexamples/${path}`),
+  );
+  expect(stderr).toBe('');
+  expect(stdout.includes('a.png: binary: set')).toBe(bytes !== undefined);
+  expect(stdout.match(/\S+(?=: linguist-generated: set)/g)).toEqual([
+    'counterexamples/a/b.json',
+    'counterexamples/a/b/c.svg',
+  ]);
+});
+
+test.each([
+  ['has a rule for the traces', Buffer.from('counterexamples/** -linguist-generated\n')],
+  ['is in UTF-16', Buffer.from('\uFEFF*.png binary\n', 'utf16le')],
+])('a .gitattributes that %s is left alone', (_, bytes) => {
+  const { code, project } = init({ '.gitattributes': bytes });
+  expect([code, readFileSync(join(project, '.gitattributes'))]).toEqual([0, bytes]);
 });
 
 test('the compiler gets the standard library with which the manual is tested', () => {
@@ -209,7 +244,10 @@ test.each<readonly [string, Record<string, string>, readonly string[]]>([
   const files = { ...APP, ...own };
   const { code, out, err, names, read } = init(files);
   expect(code, err).toBe(0);
-  expect(names().filter((name) => !(name in files) && name !== '.holds')).toEqual(added);
+  expect(names().filter((name) => !(name in files) && name !== '.holds')).toEqual([
+    '.gitattributes',
+    ...added,
+  ]);
   for (const [path, text] of Object.entries(files)) expect(read(path)).toBe(text);
   expect(out.includes('The example is in .holds/, because')).toBe(added[0] === HIDDEN[0]);
 });
