@@ -1,13 +1,24 @@
-/** Runs the jobs that a program's worker thread cannot run itself: rendering a graph with Graphviz, and bundling the explorer's page. */
+/** Runs the jobs that a program's worker thread cannot run itself: rendering a graph with Graphviz, and those that need the bundler. */
+
+import { fileURLToPath } from 'node:url';
 
 /**
  * Handles a request from the worker thread, and posts the result or the error to `port`.
  * @param dot a graph to draw
  * @param modules the paths of the models and specs for the explorer's page
+ * @param program the URL of a program whose sources are to be listed
  */
-export async function handleRequest({ dot, modules, port }) {
-  const result = dot === undefined ? bundle(modules) : draw(dot);
-  port.postMessage(await result.catch((error) => error));
+export async function handleRequest({ dot, modules, program, port }) {
+  const run = () => {
+    if (program !== undefined) return listSources(program);
+    return dot === undefined ? bundle(modules) : draw(dot);
+  };
+  port.postMessage(await run().catch((error) => error));
+}
+
+async function listSources(program) {
+  const { findSpecSources } = await import('./find-spec-sources.mjs');
+  return findSpecSources(fileURLToPath(program));
 }
 
 /** Settles when the last drawing has finished. */

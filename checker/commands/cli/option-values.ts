@@ -12,7 +12,7 @@ export const FORMATS = ['text', 'json'] as const;
 export type Format = (typeof FORMATS)[number];
 
 /** The formats of one counterexample or witness. */
-export const TRACE_FORMATS = ['dot', 'itf', 'mermaid', 'shiviz'] as const;
+export const TRACE_FORMATS = ['svg', 'dot', 'itf', 'mermaid', 'shiviz'] as const;
 
 /** The formats of one search. */
 export const GRAPH_FORMATS = ['graph'] as const;

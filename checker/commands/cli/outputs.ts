@@ -18,7 +18,7 @@ import { buildStateGraph } from '../../search/trace/state-graph.ts';
 import type { Trace } from '../../search/trace/trace.ts';
 import { imageFormatOf, renderImage } from '../io/installed-graphviz.ts';
 import type { Io } from '../io/io.ts';
-import { saveFiles } from '../result-files/counterexample-files.ts';
+import { saveFiles, traceToSvg } from '../result-files/counterexample-files.ts';
 import { type Format, type OutputFile, STDOUT_PATH } from './option-values.ts';
 
 /** The results of a command, for all output formats. */
@@ -42,6 +42,7 @@ type Renderer = (results: CommandResults, maxBytes?: number) => string | Promise
 const RENDERERS: Readonly<Record<OutputFile['format'], Renderer>> = {
   text: ({ report }) => report('text'),
   json: ({ report }) => report('json'),
+  svg: ({ traces }) => traceToSvg(onlyTrace(traces)),
   dot: async ({ traces }) =>
     (await import('../../output/render/formats/dot.ts')).traceToDot(onlyTrace(traces)),
   itf: ({ traces }) => traceToItf(onlyTrace(traces)),
@@ -85,7 +86,7 @@ export async function writeOutputs(
       const text = await RENDERERS[format]({ ...results, suites }, maxBytes);
       const isDot = format === 'dot' || format === 'graph';
       const image = imageFormatOf(path);
-      if (image === undefined) return text;
+      if (image === undefined || image === format) return text;
       if (isDot) return image === 'svg' ? dotToSvg(text, graphviz) : renderImage(text, image);
       throw new Error(`${format} is a text format; for an image, use --output dot=${path}`);
     },

@@ -17,6 +17,7 @@ import {
   suitesOfChanges,
   suitesOfCounts,
   suitesOfDamage,
+  suitesOfSkipped,
 } from '../../output/render/formats/suite.ts';
 import { changedCounts, countSection } from '../../output/report/changed-counts.ts';
 import { checkCommand } from '../../output/report/check-command.ts';
@@ -35,6 +36,7 @@ import {
 import {
   checkName,
   diagramOf,
+  isAllSkipped,
   isCurrent,
   isOnFile,
   jsonRegression,
@@ -45,13 +47,18 @@ import {
   regressionLines,
   regressionSummary,
   rowStatus,
+  traceFilesOf,
+  withoutImpliedDrawings,
 } from '../../output/report/regression.ts';
+import { selectionOf, selectionText } from '../../output/report/selection.ts';
 import { collectSpecResults, type SpecResults } from '../../output/report/spec-results.ts';
 import { violates } from '../../search/combined-result.ts';
 import { runBatch } from '../batch.ts';
 import { findBrokenVariants } from '../broken-variants.ts';
 import type { Files } from '../io/files.ts';
+import type { Io } from '../io/io.ts';
 import { formatJsonOutput } from '../io/version.ts';
+import { findAffectedSpecs } from '../result-files/affected-specs.ts';
 import { compareFiles, traceEquivalence } from '../result-files/compare-files.ts';
 import {
   findObsoleteFiles,
@@ -69,7 +76,6 @@ import {
   reportDamage,
   resultsFiles,
   withLimitForRevision,
-  wouldLoseResults,
 } from '../result-files/results-json.ts';
 import { EXIT, type ExitCode, exitCodeWithErrors, toCheckError } from './exit-code.ts';
 import { isFile, type LoadedSpecs, selectSpecs, specNamed, subjectsOf } from './load-specs.ts';
@@ -88,27 +94,33 @@ export async function runRegression(
   context: CommandContext,
 ): Promise<ExitCode> {
   const { io } = context;
-  const colours = coloursFor(io.out);
   const { specs: selected, errors } = selectSpecs(loaded, ...subjectsOf(request));
-  const specs = inShard(selected, request.shard);
-  if (request.spec !== undefined && request.update) assertNoResultsLost(request.spec, io.files);
+  const assigned = inShard(selected, request.shard);
+  if (request.spec !== undefined && request.update) assertNoResultsLost(io.files);
   const damage = reportDamage(io.files, request.update);
   // Other specs may exist if only one file was loaded, or if a module failed to load.
   const hasAllSpecs = loaded.errors.length === 0 && !isFile(request.spec ?? '');
   const names = loaded.specs.map(({ name }) => name);
-  const declared = specs.flatMap(withGuarantees);
+  const declared = assigned.flatMap(withGuarantees);
   const findChanges = createChangeFinder(declared, hasAllSpecs ? names : undefined, io.files);
   const found = findChanges([]);
   const saved = readResults(io.files) ?? [];
+  const suspects = suspectsOf(assigned, declared, found);
+  const changed = request.changed && { ...request.changed, hasAllSpecs, suspects };
+  const selection =
+    changed && selectionOf(assigned, await findAffectedSpecs(loaded.specs, changed, io));
+  const specs = assigned.filter(({ name }) => !selection?.skipped.includes(name));
   const update = updateAdvice(request, specs, io.files);
-  if (request.format === 'text' && found.length > 0)
-    io.out.write(fitTo(io.out, () => changeSections(found, colours)));
+  if (request.format === 'text')
+    io.out.write(fitTo(io.out, () => opening(selection, found, coloursFor(io.out))));
   const all = { ...loaded, errors };
   const batch = await runChecks(specs, declared, all, request, context);
   const { rows, planned, width, isInterrupted } = batch;
   const results = rows.flatMap((row) => (isCheckError(row) ? [] : [row]));
   const newResults = declared.flatMap((one) => specResultsOf(one, results));
-  const summary = resultsFiles(loaded.specs, hasAllSpecs, newResults, io.files);
+  // The shared files are compared even if every spec is skipped.
+  const kept = saved.filter(({ spec }) => selection?.skipped.includes(spec));
+  const summary = resultsFiles(loaded.specs, hasAllSpecs, [...newResults, ...kept], io.files);
   // A page that differs is accepted if the results are, since only its wording can have changed.
   const pages = newResults.flatMap((one) =>
     pageFiles(specNamed(specs, one.spec), one, results, request.update, io),
@@ -122,7 +134,51 @@ export async function runRegression(
   const checks = results.map(({ report }) => report.result);
   const changes = withAcceptance(findChanges(checks), names, newResults, common);
   const counts = countChanges(results, saved, newResults, common);
-  const run = { rows, planned, sharedFiles: common, obsolete, changes, counts, damage, ...update };
+  const differences = { sharedFiles: common, obsolete, changes, counts, damage };
+  const run = { rows, planned, selection, ...differences, ...update };
+  await writeReports(run, { found, width, removes, specs }, request, io);
+  if (isInterrupted) return EXIT.interrupted;
+  return exitCodeWithErrors(rows.filter(isCheckError), exitCode(results, run));
+}
+
+/** The specs that `--changed` checks whatever Git says, with the reasons. */
+const suspectsOf = (
+  specs: readonly Spec[],
+  declared: readonly DeclaredSpec[],
+  changes: RegressionRun['changes'],
+) =>
+  new Map([
+    ...specs
+      .filter((spec) => !declared.some((one) => one.spec === spec))
+      .map(({ name }) => [name, 'it cannot be configured'] as const),
+    ...changes.map(({ spec }) => [spec, 'its guarantees have changed'] as const),
+  ]);
+
+/** The part of the report that is known before any search. */
+const opening = (
+  selection: RegressionRun['selection'],
+  found: RegressionRun['changes'],
+  colours: Colours,
+): string => selectionText(selection) + changeSections(found, colours);
+
+interface ReportDetails {
+  /** The changes to guarantees that were found before any search. */
+  readonly found: RegressionRun['changes'];
+  /** The width of the name column. */
+  readonly width: number;
+  /** Whether the obsolete files were removed. */
+  readonly removes: boolean;
+  readonly specs: readonly Spec[];
+}
+
+/** Prints the end of the report, and writes the files of `--output`. */
+async function writeReports(
+  run: RegressionRun,
+  { found, width, removes, specs }: ReportDetails,
+  request: RegressionRequest,
+  io: Io,
+): Promise<void> {
+  const { rows, selection, changes, counts } = run;
   const report = (format: Format, palette: Colours) =>
     format === 'json'
       ? formatJsonOutput(jsonRegression(run))
@@ -130,24 +186,23 @@ export async function runRegression(
         countSection(counts, palette) +
         regressionSummary(run, palette) +
         obsoleteText(run, removes);
-  const text = () => report(request.format, colours);
+  const text = () => report(request.format, coloursFor(io.out));
   io.out.write(request.format === 'json' ? text() : fitTo(io.out, text));
   const plain = createColours(false);
   const lines = () =>
-    changeSections(found, plain) + rows.map((row) => regressionLines(row, width, plain)).join('');
+    opening(selection, found, plain) +
+    rows.map((row) => regressionLines(row, width, plain)).join('');
   await writeOutputs(
     request,
     {
       report: (format) => (format === 'text' ? lines() : '') + report(format, plain),
       traces: [],
       configurations: [],
-      results: checks,
+      results: rows.flatMap((row) => (isCheckError(row) ? [] : row.report.result)),
       suites: () => suitesOfRun(run, specs),
     },
     io,
   );
-  if (isInterrupted) return EXIT.interrupted;
-  return exitCodeWithErrors(rows.filter(isCheckError), exitCode(results, run));
 }
 
 /** The files that no check writes any more. The violations that this run has saved are not among them. */
@@ -184,29 +239,32 @@ function countChanges(
 function updateAdvice(request: RegressionRequest, specs: readonly Spec[], files: Files) {
   const saved = readResults(files);
   const subjects = subjectsOf(request);
-  const isRestricted = !wouldLoseResults(subjects[0] ?? '', files);
+  const changed = request.changed ? ['--changed', request.changed.ref ?? []].flat() : [];
   return {
     newSpecs: specs
       .map(({ name }) => name)
       .filter((name) => saved && !saved.some(({ spec }) => spec === name)),
     updateCommand: commandLine(
       'check',
-      isRestricted ? subjects.map(shellQuote).join(' ') : '',
-      '--all --update',
+      subjects.map(shellQuote).join(' '),
+      ['--all', ...changed.map(shellQuote), '--update'].join(' '),
     ),
   };
 }
 
-const suitesOfRun = (
-  { changes, counts, damage, rows, sharedFiles }: RegressionRun,
-  specs: readonly Spec[],
-) => [
-  ...suitesOfChanges(changes),
-  ...suitesOfDamage(damage, RESULTS),
-  ...rows.map((row) => suiteOfRow(row, specs)),
-  ...suitesOfCounts(counts, RESULTS),
-  suiteOfFiles(sharedFiles),
-];
+function suitesOfRun(run: RegressionRun, specs: readonly Spec[]) {
+  const { changes, counts, damage, rows, selection, sharedFiles } = run;
+  const outdated = withoutImpliedDrawings(traceFilesOf(run)).filter((file) => !isCurrent(file));
+  return [
+    ...suitesOfChanges(changes),
+    ...suitesOfDamage(damage, RESULTS),
+    ...rows.map((row) => suiteOfRow(row, specs)),
+    ...suitesOfSkipped(selection?.skipped ?? []),
+    ...suitesOfCounts(counts, RESULTS),
+    // A summary would count this suite as the only check that has passed.
+    ...(isAllSkipped(run) && isOnFile(run) ? [] : [suiteOfFiles([...sharedFiles, ...outdated])]),
+  ];
+}
 
 /** Marks the changes that an update has recorded: those of removed specs, and of specs whose checks are all as expected. */
 function withAcceptance(

@@ -7,7 +7,7 @@ import { UsageError } from '../../language/errors.ts';
 import { configure } from '../../language/spec/configuration.ts';
 import type { Spec } from '../../language/spec/spec.ts';
 import { traceFromJson } from '../../output/render/trace-json.ts';
-import type { ComparedFile } from '../../output/report/regression.ts';
+import { type ComparedFile, isDrawing } from '../../output/report/regression.ts';
 import { runInMacrotask } from '../../search/limits/macrotask.ts';
 import { isSameSchedule, replaySchedule } from '../../search/replay-schedule.ts';
 import { replayTrace } from '../../search/trace/replay.ts';
@@ -23,7 +23,7 @@ export type IsEquivalent = (path: string, text: string) => Equivalence | Promise
 
 type Equivalence = boolean | 'partly';
 
-/** Compares files with those on disk, and writes those that differ if they are to be updated. */
+/** Compares files with those on disk, and writes those that differ if they are to be updated. Drawings are optional. */
 export async function compareFiles(
   expected: readonly TextFile[],
   update: boolean,
@@ -45,6 +45,10 @@ export async function compareFiles(
   const results: ComparedFile[] = [];
   for (const { path, text } of expected) {
     try {
+      if (!update && isDrawing(path) && files.read(path) === undefined) {
+        results.push({ path, state: 'omitted' });
+        continue;
+      }
       const generated = await text();
       // A trace is replayed, which may run async code.
       results.push({ path, ...(await runInMacrotask(() => compare(path, generated))) });

@@ -5,6 +5,7 @@ import { ignoringErrors, thrownMessage } from '../../language/errors.ts';
 import type { Spec } from '../../language/spec/spec.ts';
 import { traceFromJson, traceToJson } from '../../output/render/trace-json.ts';
 import { PAGE_MARK } from '../../output/report/guarantees/spec-page.ts';
+import type { SpecResults } from '../../output/report/spec-results.ts';
 import type { SavedFile } from '../../output/report/terminal.ts';
 import { setActivity } from '../../search/limits/running-call.ts';
 import type { Trace } from '../../search/trace/trace.ts';
@@ -24,22 +25,22 @@ export const COUNTEREXAMPLES = 'counterexamples';
  * after the property. Equal traces give identical files.
  */
 export function traceFiles(trace: Trace, path: string = defaultPath(trace)): readonly TextFile[] {
-  // Loaded only when needed, because the renderer delays the start of every command.
-  const diagram = async () =>
-    (await import('../../output/render/trace-diagram.ts')).traceToDiagram(trace);
   const all = [
     { path: `${path}.json`, text: () => traceToJson(trace) },
     {
       path: `${path}.dot`,
       text: async () => (await import('../../output/render/formats/dot.ts')).traceToDot(trace),
     },
-    {
-      path: `${path}.svg`,
-      text: async () =>
-        (await import('../../output/render/diagram-svg.ts')).diagramToSvg(await diagram()),
-    },
+    { path: `${path}.svg`, text: () => traceToSvg(trace) },
   ];
   return trace.steps.length > MAX_DRAWN_STEPS ? all.slice(0, 1) : all;
+}
+
+/** The diagram of a trace. The renderer is loaded only when needed, because it delays the start of every command. */
+export async function traceToSvg(trace: Trace): Promise<string> {
+  const { traceToDiagram } = await import('../../output/render/trace-diagram.ts');
+  const { diagramToSvg } = await import('../../output/render/diagram-svg.ts');
+  return diagramToSvg(await traceToDiagram(trace));
 }
 
 /** A longer trace gets no diagram. Nobody could read it, and it would take longer to draw than the search took. */
@@ -72,6 +73,15 @@ const UNEXPECTED = 'unexpected';
 /** The paths of the traces that `--all --update` records for a spec. */
 const recordedPaths = ({ name, normalRun, variants }: Spec): readonly string[] =>
   [normalRun ?? [], Object.keys(variants)].flat().map((traceName) => pathOf(name, traceName));
+
+/** The JSON files of the traces that go with the recorded results of a spec. A variant that misses a witness has none. */
+export const tracePathsOf = (
+  { name, normalRun }: Spec,
+  { variants }: SpecResults,
+): readonly string[] =>
+  [normalRun ?? [], variants.flatMap((variant) => (variant.steps === null ? [] : variant.name))]
+    .flat()
+    .map((traceName) => `${pathOf(name, traceName)}.json`);
 
 const inFolderOfModule = (path: string, module: string): string =>
   path.replace(COUNTEREXAMPLES, `${COUNTEREXAMPLES}/${fileNameOf(module)}`);

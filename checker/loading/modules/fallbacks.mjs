@@ -5,7 +5,7 @@
 import { resolve, sep } from 'node:path';
 
 /** Vite and Nx keep `paths` outside `tsconfig.json`. A file that does not exist has no effect. */
-const ROOT_TSCONFIG = {
+export const ROOT_TSCONFIG = {
   extends: ['./tsconfig.base.json', './tsconfig.app.json', './tsconfig.json'],
 };
 

@@ -26,14 +26,22 @@ import {
   sizeText,
   stepsText,
 } from './outcome.ts';
+import type { ChangeSelection } from './selection.ts';
 import { type SavedFile, savedTraceLines } from './terminal.ts';
 import { VERDICT_LABELS, verdictOf } from './verdict.ts';
 
 /** A generated file, compared with the new result. */
 export interface ComparedFile {
   readonly path: string;
-  /** `equivalent`: another version of Holds wrote the file, and it has the same meaning. */
-  readonly state: 'identical' | 'equivalent' | 'missing' | 'different' | 'written' | 'failed';
+  /** `equivalent`: another version of Holds wrote the file, and it has the same meaning. `omitted`: the project does not keep this drawing. */
+  readonly state:
+    | 'identical'
+    | 'equivalent'
+    | 'omitted'
+    | 'missing'
+    | 'different'
+    | 'written'
+    | 'failed';
   /** Whether only verdicts and visible steps were compared, because an earlier version wrote this file about async code. */
   readonly isPartial?: true;
   /** Why the file could not be generated, read or written. */
@@ -71,6 +79,8 @@ export interface RegressionRun {
   readonly rows: readonly RegressionRow[];
   /** The number of checks, some of which may not have run after an interruption. */
   readonly planned: number;
+  /** Present with `--changed`. */
+  readonly selection?: ChangeSelection | undefined;
   /** The generated files that belong to no single check. */
   readonly sharedFiles: readonly ComparedFile[];
   readonly obsolete: readonly string[];
@@ -84,26 +94,52 @@ export interface RegressionRun {
   readonly damage?: string | undefined;
 }
 
-/** Whether the shared files are current, and all changes to guarantees are accepted. */
-export const isOnFile = ({ sharedFiles, changes }: RegressionRun): boolean =>
-  sharedFiles.every(isCurrent) && changes.every(({ isAccepted }) => isAccepted);
+/** Whether `--changed` has left nothing to check. */
+export const isAllSkipped = ({ planned, selection }: RegressionRun): boolean =>
+  selection !== undefined && planned === 0;
 
-/** Whether a check has the result and the counterexample files that its spec declares. */
+/** The files of the traces of all checks. */
+export const traceFilesOf = ({ rows }: RegressionRun): readonly ComparedFile[] =>
+  rows.flatMap((row) => (isCheckError(row) ? [] : row.files));
+
+/** Whether all files are current, and all changes to guarantees are accepted. */
+export const isOnFile = (run: RegressionRun): boolean =>
+  [...run.sharedFiles, ...traceFilesOf(run)].every(isCurrent) &&
+  run.changes.every(({ isAccepted }) => isAccepted);
+
+/** Whether a check has the result that its spec declares. Its files are judged by `isOnFile`. */
 export function rowStatus(row: RegressionRow): 'passed' | 'failed' | 'undecided' {
   if (isCheckError(row)) return row.kind === 'limit' ? 'undecided' : 'failed';
-  const { report, files } = row;
+  const { report } = row;
   if (expectationOf(report) === 'undecided' && !exceedsDeclaredLimit(report)) return 'undecided';
-  const isPassed = isAsDeclared(report) && !failsStrictly(report) && files.every(isCurrent);
-  if (!isPassed) return 'failed';
+  if (!isAsDeclared(report) || failsStrictly(report)) return 'failed';
   // A control search has a state limit of its own. Any other limit may have hidden a violation that it would have found.
   return report.controlStop === undefined || report.controlStop === 'states'
     ? 'passed'
     : 'undecided';
 }
 
-/** Whether a file has the new content, or an equivalent one. */
+/** Whether a file has the new content, or an equivalent one, or need not exist. */
 export const isCurrent = ({ state }: ComparedFile): boolean =>
-  state === 'identical' || state === 'equivalent' || state === 'written';
+  ['identical', 'equivalent', 'omitted', 'written'].includes(state);
+
+const DRAWING = /\.(dot|svg)$/;
+
+/** Whether a file is the graph or the diagram of a trace. */
+export const isDrawing = (path: string): boolean => DRAWING.test(path);
+
+/** Leaves out the outdated drawings of an outdated trace, so that a report names it once. */
+export function withoutImpliedDrawings(files: readonly ComparedFile[]): readonly ComparedFile[] {
+  const outdated = files.filter((file) => !isCurrent(file)).map(({ path }) => path);
+  return files.filter(
+    ({ path, state }) =>
+      !(
+        state === 'different' &&
+        isDrawing(path) &&
+        outdated.includes(path.replace(DRAWING, '.json'))
+      ),
+  );
+}
 
 /** The name of a check: the spec, and its variant if there is one. */
 export const checkName = ({ spec, variant }: Selection): string =>
@@ -166,11 +202,10 @@ export const STRICT = 'With --strict, a warning fails the check.';
 
 /** The problems of a check that has not passed, one sentence each. */
 export function problemsOf(regression: Regression): readonly string[] {
-  const { report, files } = regression;
+  const { report } = regression;
   if (rowStatus(regression) === 'passed') return [];
   if (!isAsDeclared(report)) return explainVerdict(report);
-  if (rowStatus(regression) === 'undecided') return [ORIGINAL_UNVERIFIED];
-  return [...fileProblems(files), ...(failsStrictly(report) ? [STRICT] : [])];
+  return [rowStatus(regression) === 'undecided' ? ORIGINAL_UNVERIFIED : STRICT];
 }
 
 /** One sentence for each file that is missing, outdated or inaccessible. */
@@ -195,17 +230,28 @@ function sharedProblems({ rows, sharedFiles, newSpecs }: RegressionRun): readonl
   ];
 }
 
+/** The problems with the files of traces. Those of a new spec go without saying. */
+function traceProblems({ rows, newSpecs }: RegressionRun): readonly string[] {
+  return rows.flatMap((row) => {
+    if (isCheckError(row)) return [];
+    const isNew = newSpecs.includes(row.report.result.spec);
+    const files = row.files.filter(({ state }) => !isNew || state === 'failed');
+    return fileProblems(withoutImpliedDrawings(files));
+  });
+}
+
 /** The summary: the number of passed checks, unless that would make a failed run look like a pass, and how to update outdated files. */
 export function regressionSummary(run: RegressionRun, ansi: Colours): string {
   const { rows, planned, sharedFiles, changes, damage, updateCommand } = run;
-  const problems = sharedProblems(run);
+  const ofTraces = traceFilesOf(run);
+  const problems = [...sharedProblems(run), ...traceProblems(run)];
   const passed = rows.filter((row) => rowStatus(row) === 'passed').length;
-  const files = [...sharedFiles, ...rows.flatMap((row) => (isCheckError(row) ? [] : row.files))];
+  const files = [...sharedFiles, ...ofTraces];
   const equivalent = files.filter(({ state }) => state === 'equivalent').length;
   const line =
     passed === planned && !isOnFile(run)
       ? 'Failed: the result files do not match the specs, although no verdict is unexpected'
-      : `${passed} of ${pluralise(planned, 'check')} as expected`;
+      : countLine(run, passed);
   return [
     '',
     ansi.bold(passed === planned && isOnFile(run) ? ansi.green(line) : ansi.red(line)),
@@ -225,6 +271,14 @@ export function regressionSummary(run: RegressionRun, ansi: Colours): string {
       : []),
     '',
   ].join('\n');
+}
+
+function countLine(run: RegressionRun, passed: number): string {
+  const skipped = run.selection?.skipped.length ?? 0;
+  const note = skipped === 0 ? '' : `, ${pluralise(skipped, 'spec')} skipped`;
+  return isAllSkipped(run)
+    ? `No spec is affected by a change: nothing checked${note}`
+    : `${passed} of ${pluralise(run.planned, 'check')} as expected${note}`;
 }
 
 /** The report on files that no check writes any more; empty if there are none. */
@@ -251,6 +305,7 @@ export function jsonRegression(run: RegressionRun): object {
   return {
     passed,
     planned,
+    ...run.selection,
     guarantees,
     counts,
     damage,
@@ -265,10 +320,12 @@ function jsonRow(row: RegressionRow): object {
   if (isCheckError(row))
     return { ...jsonError(row), state, files: [], problems: [row.message], diagnostics: [] };
   const { result, violates } = row.report;
+  const outdated = fileProblems(row.files);
   return {
     spec: result.spec,
     variant: result.variant ?? null,
-    state,
+    // Scripts rely on this field for the files, too.
+    state: outdated.length > 0 ? 'failed' : state,
     verdict: VERDICT_LABELS[verdictOf(row.report)],
     outcome: result.outcome,
     violates: violates ?? null,
@@ -278,7 +335,7 @@ function jsonRow(row: RegressionRow): object {
     seconds: rounded(result.seconds, 1000),
     files: row.files,
     saved: row.violation?.files,
-    problems: problemsOf(row),
+    problems: [...outdated, ...problemsOf(row)],
     diagnostics: result.diagnostics ?? [],
   };
 }

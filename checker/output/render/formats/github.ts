@@ -6,17 +6,11 @@ import { codeBlock, literalLines } from '../../report/markdown.ts';
 import { duration, pluralise } from '../../report/numbers.ts';
 import { traceToText } from '../trace-text.ts';
 import { traceToMermaid } from './mermaid.ts';
-import {
-  acceptedChanges,
-  hasFailed,
-  type Suite,
-  type SuiteCase,
-  warningLocation,
-} from './suite.ts';
+import { hasFailed, noticesOf, type Suite, type SuiteCase, warningLocation } from './suite.ts';
 
 /**
  * Formats failures as workflow commands, which GitHub shows as annotations on the lines of the properties. A check without failures reports
- * its undecided properties instead. Warnings follow, as errors if the check is strict, and accepted changes as notices.
+ * its undecided properties instead. Warnings follow, as errors if the check is strict, and accepted changes and skipped specs as notices.
  */
 export const toAnnotations = (suites: readonly Suite[]): string => {
   const errors = suites.flatMap(({ name, cases }) =>
@@ -42,7 +36,7 @@ export const toAnnotations = (suites: readonly Suite[]): string => {
         ),
       );
   const notices = suites.flatMap((suite) =>
-    acceptedChanges(suite).map((testCase) => annotation('notice', suite.name, testCase)),
+    noticesOf(suite).map((testCase) => annotation('notice', suite.name, testCase)),
   );
   return [
     ...noteOverflow('error', [...errors, ...diagnostics('error')]),
@@ -115,7 +109,7 @@ const OVERFLOW_NOTE = 'The remaining results did not fit into this summary.\n';
 
 const bytesOf = (text: string): number => new TextEncoder().encode(`${text}\n`).length;
 
-const MARKS = { passed: '✅', failed: '❌', undecided: '❔', error: '❌' } as const;
+const MARKS = { passed: '✅', failed: '❌', undecided: '❔', error: '❌', skipped: '⏭️' } as const;
 
 const formatSuite = (
   { name, verdict, states, unit = 'state', seconds, cases, warnings = [], notes = [] }: Suite,

@@ -84,8 +84,8 @@ export const mapPaths = (
 /** One part of a check that passes or fails, such as a property. */
 export interface SuiteCase {
   readonly name: string;
-  /** `error`: it could not be checked. */
-  readonly state: 'passed' | 'failed' | 'undecided' | 'error';
+  /** `error`: it could not be checked. `skipped`: it did not need to be. */
+  readonly state: 'passed' | 'failed' | 'undecided' | 'error' | 'skipped';
   /** Why it has not passed, or what qualifies its pass. */
   readonly message: string;
   readonly trace?: Trace | undefined;
@@ -95,9 +95,9 @@ export interface SuiteCase {
 
 export const hasFailed = ({ state }: SuiteCase): boolean => state === 'failed' || state === 'error';
 
-/** The changes that do not fail a run, but that every format names. */
-export const acceptedChanges = ({ isListed, cases }: Suite): readonly SuiteCase[] =>
-  isListed ? cases.filter(({ state }) => state === 'passed') : [];
+/** The accepted changes and the skipped specs, which do not fail a run, but which every format names. */
+export const noticesOf = ({ isListed, cases }: Suite): readonly SuiteCase[] =>
+  isListed ? cases.filter(({ state }) => state === 'passed' || state === 'skipped') : [];
 
 /** The line that a warning points to. */
 export const warningLocation = ({ file, line }: Diagnostic): FileLocation | undefined =>
@@ -209,7 +209,19 @@ export function suitesOfDamage(message: string | undefined, file: string): reado
   return [{ ...header, locator: undefined, cases }];
 }
 
-/** The suite of the generated files that cover all specs, with a case for each file. */
+/** The suite of the specs that `--changed` has skipped, with a case for each; none if there are none. */
+export function suitesOfSkipped(specs: readonly string[]): readonly Suite[] {
+  const header = { name: 'skipped specs', verdict: 'NOT CHECKED', seconds: 0, states: 0 };
+  const cases = specs.map((spec) => ({
+    name: escapeInvisible(spec),
+    state: 'skipped' as const,
+    message: 'Skipped, because no change affects it.',
+    location: undefined,
+  }));
+  return cases.length === 0 ? [] : [{ ...header, isListed: true, locator: undefined, cases }];
+}
+
+/** The suite of some generated files, with a case for each. */
 export const suiteOfFiles = (files: readonly ComparedFile[]): Suite => ({
   name: 'generated files',
   verdict: files.every(isCurrent) ? 'CURRENT' : 'OUTDATED',

@@ -1,5 +1,6 @@
 import type { SpecSource } from '../../../../checker/commands/cli/load-specs.ts';
 import { main } from '../../../../checker/commands/cli/main.ts';
+import { gitChanges } from '../../../../checker/commands/io/git.ts';
 import type { Io } from '../../../../checker/commands/io/io.ts';
 import type { Spec } from '../../../../checker/index.ts';
 import type { Respond } from '../../../../checker/output/explorer/server.ts';
@@ -71,6 +72,8 @@ export async function run(
     graphviz,
     diskOptions: (folder) => ({ folder, program: outside.program ?? '' }),
     bundle: async (modules) => ({ script: modules.join(), style: '' }),
+    gitChanges,
+    specSources: () => Promise.reject(new Error('the specs of a test are not bundled')),
     async serve(respond) {
       outside.onServe?.(respond);
       return 'http://127.0.0.1/';

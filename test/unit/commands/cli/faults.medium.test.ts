@@ -48,10 +48,7 @@ describe('--all reports what cannot be checked, and continues: 2', () => {
       ✗ clock            not checked
           clock: action "tick": The state or message at .at is an instance of Date. Use Immutable.js
             collections, plain data and process ids.
-      ✗ clock undated    violated                2 states    0.00 s    1 step
-          counterexamples/clock/undated.json is missing.
-          counterexamples/clock/undated.dot is missing.
-          counterexamples/clock/undated.svg is missing.
+      ✓ clock undated    violated                2 states    0.00 s    1 step
       ✗ mild             violated                5 states    0.00 s   4 steps
           "nobody has left" is violated after 4 steps (a shortest counterexample): the condition is false
           with inside 0, waiting 0.
@@ -76,8 +73,9 @@ describe('--all reports what cannot be checked, and continues: 2', () => {
 
       ✓ room             holds                   5 states    0.00 s
 
-      1 of 5 checks as expected
+      2 of 5 checks as expected
       counterexamples/results.json is missing.
+      counterexamples/clock/undated.json is missing.
       If the change is intended, update the files: npm run check -- --all --update
       "
     `);
@@ -218,7 +216,7 @@ test('a variant of an invalid spec is still checked', async () => {
   const { code, out } = await checked('clock --all');
   expect(code).toBe(2);
   expect(out).toMatch(/^✗ clock +not checked$/m);
-  expect(out).toMatch(/^✗ clock undated +violated/m);
+  expect(out).toMatch(/^✓ clock undated +violated/m);
 });
 
 test('two specs with one name are both left out, and the others are checked: 2', async () => {

@@ -46,6 +46,13 @@ describe('the format dot', () => {
     }
   });
 
+  test('has a counterpart for the diagram that a check saves', async () => {
+    const { files } = await ran(broken);
+    const replayed = await replay('svg=a.svg', files.get(`${path}.json`));
+    expect(replayed.out).toContain('  written  a.svg\n');
+    expect(replayed.files.get('a.svg')).toBe(files.get(`${path}.svg`));
+  });
+
   test('is not written for a trace that the model no longer allows', async () => {
     const saved = JSON.parse((await ran(broken)).files.get(`${path}.json`) ?? '');
     const { code, out } = await replay('dot=a.dot', JSON.stringify({ ...saved, steps: [] }));
@@ -58,7 +65,7 @@ test('replay rejects the formats of a search', async () => {
   const { code, err } = await ran('replay a.json --output junit=a.xml');
   expect(code).toBe(2);
   expect(err).toMatchInlineSnapshot(`
-    "There is no trace format named "junit". Choose from: dot, itf, mermaid, shiviz.
+    "There is no trace format named "junit". Choose from: svg, dot, itf, mermaid, shiviz.
     "
   `);
 });

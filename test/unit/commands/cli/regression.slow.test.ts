@@ -22,20 +22,65 @@ test('all as declared, and every file as committed: 0', async () => {
 });
 
 test.each([
-  ['missing', undefined, 'counterexamples/room/unlocked.svg is missing.'],
-  ['different', 'other', 'counterexamples/room/unlocked.svg is out of date.'],
-])('a file that is %s: 1, until it is updated', async (_, text, said) => {
+  ['missing', 'counterexamples/room/unlocked.json', undefined],
+  ['out of date', 'counterexamples/room/unlocked.svg', 'other'],
+])('a file that is %s: 1, until it is updated', async (problem, path, text) => {
   const files = await committed();
-  const right = files.get('counterexamples/room/unlocked.svg');
-  if (text === undefined) files.delete('counterexamples/room/unlocked.svg');
-  else files.set('counterexamples/room/unlocked.svg', text);
+  const right = files.get(path);
+  if (text === undefined) files.delete(path);
+  else files.set(path, text);
   const { code, out } = await all('--all', [roomSpec], files);
   expect(code).toBe(1);
-  expect(out).toContain(said);
+  expect(out).toContain(`${path} is ${problem}.`);
   expect(out).toContain('--all --update');
-  expect(files.get('counterexamples/room/unlocked.svg')).toBe(text);
+  expect(files.get(path)).toBe(text);
   expect((await all('--all --update', [roomSpec], files)).code).toBe(0);
-  expect(files.get('counterexamples/room/unlocked.svg')).toBe(right);
+  expect(files.get(path)).toBe(right);
+});
+
+test('drawings are optional, and an update writes them again', async () => {
+  const files = await committed();
+  for (const type of ['svg', 'dot']) files.delete(`counterexamples/room/unlocked.${type}`);
+  const { code, out } = await all('--all', [roomSpec], files);
+  expect(code).toBe(0);
+  expect(out).toMatch(/\n2 of 2 checks as expected\n$/);
+  await all('--all --update', [roomSpec], files);
+  expect(files).toEqual(await committed());
+});
+
+test('an outdated trace is named once, and does not count as an unexpected verdict: 1', async () => {
+  // Renaming a value changes the trace, but no count and no guarantee.
+  const doorWith = (idle: string) => {
+    const door = system({
+      name: 'door',
+      parameters: { room: integer(1, { from: 1, to: 2 }) },
+      define: ({ room }) =>
+        behaviour(
+          { door: idle, inside: 0 },
+          { enter: ({ inside }) => inside < room && { door: 'busy', inside: inside + 1 } },
+        ),
+    });
+    return spec(door, {
+      about: 'one person enters',
+      properties: [invariant('one inside', ({ inside }) => inside <= 1)],
+      variants: { larger: { set: { room: 2 }, violates: 'one inside' } },
+    });
+  };
+  const { files } = await all('--all --update', [doorWith('idle')]);
+  const { code, out } = await all('--all --output summary=a.md', [doorWith('free')], files);
+  expect(code).toBe(1);
+  expect(out.replaceAll(/\d\.\d\d s/g, '0.00 s')).toMatchInlineSnapshot(`
+    "✓ door         holds                   2 states    0.00 s
+    ✓ door larger  violated                3 states    0.00 s   2 steps
+
+    Failed: the result files do not match the specs, although no verdict is unexpected
+    counterexamples/door/larger.json is out of date.
+    If the change is intended, update the files: npm run check -- --all --update
+      written  a.md
+
+    "
+  `);
+  expect(files.get('a.md')?.match(/❌.*/g)).toEqual([expect.stringContaining('larger.json')]);
 });
 
 describe('files of another version of Holds', () => {
@@ -189,13 +234,11 @@ describe('the results of all specs', () => {
   test.each([
     ['damaged', '<<<<<<< HEAD\n[]'],
     ['damaged', '[{"spec": "another room"}]'],
-    ['missing', undefined],
   ])('cannot be updated for one spec if the file is %s, only for all: 2', async (state, text) => {
     const other = { ...roomSpec, name: 'another room' };
     const { files } = await all('--all --update', [other, roomSpec], table());
     const whole = new Map(files);
-    if (text === undefined) files.delete('counterexamples/results.json');
-    else files.set('counterexamples/results.json', text);
+    files.set('counterexamples/results.json', text);
     const before = new Map(files);
     const { code, out, err } = await all('room --all --update', [other, roomSpec], files);
     expect({ code, out }).toEqual({ code: 2, out: '' });
@@ -207,11 +250,6 @@ describe('the results of all specs', () => {
     expect(files).toEqual(whole);
   });
 
-  test('can be created by checking a single spec', async () => {
-    const other = { ...roomSpec, name: 'another room' };
-    expect((await all('room --all --update', [other, roomSpec], table())).code).toBe(0);
-  });
-
   test('are kept for specs that were not checked, and removed for specs that no longer exist', async () => {
     const other = { ...roomSpec, name: 'another room' };
     const { files } = await all('--all --update', [other, roomSpec], table());
@@ -221,6 +259,16 @@ describe('the results of all specs', () => {
     await all('--all --update', [roomSpec], files);
     expect(files.get('docs/specs.md')).not.toContain('another room');
   });
+});
+
+test('the first update may name a spec, although another has traces', async () => {
+  const specs = [{ ...roomSpec, name: 'another room' }, roomSpec];
+  const { files } = await all('--all --update', specs, table());
+  files.delete('counterexamples/results.json');
+  expect((await all('room --all --update', specs, files)).code).toBe(0);
+  const { code, out } = await all('--all', specs, files);
+  expect(code).toBe(1);
+  expect(out).toContain('another room is new: it has no saved results yet.');
 });
 
 test('a file that cannot be written: 1, and every check is reported', async () => {
