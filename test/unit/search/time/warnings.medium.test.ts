@@ -54,7 +54,7 @@ async function strictWarning(of: Spec) {
 
 describe('time-stops', () => {
   test('names the timers, the exchange and the steps that lead there', async () => {
-    expect(await strictWarning(frozenTime)).toMatchInlineSnapshot(`"[time-stops: frozen-time] Time can stop while the timers lease of primary and takeover of standby are running: unless an action or a fault intervenes, only "receive batch" and "receive fetch" can happen, forever. The steps that lead there: (1) primary: stream. A tick waits for these steps, so no timeout was checked during this exchange. Set a latency, or wait for a timer of at least one tick between rounds. See "When time stops" in docs/how-to/checking-timeouts.md."`);
+    expect(await strictWarning(frozenTime)).toMatchInlineSnapshot(`"[time-stops: frozen-time] Time can stop while the timers lease of primary and takeover of standby are running: unless an action or a fault intervenes, only "receive batch" and "receive fetch" can happen, forever. The steps that lead there: (1) primary: stream. A tick waits for this exchange to end, so no timeout was checked during it. Set a latency, or wait for a timer of at least one tick between rounds. See "When time stops" in docs/how-to/checking-timeouts.md."`);
   });
 
   test('can be accepted', async () => {
@@ -128,7 +128,7 @@ describe('time-stops in larger models', () => {
   test('finds an exchange that can begin only in round 150, beyond the first 5,000 states', async () => {
     expect(await inRounds(12, (round) => (round === 150 ? ENDLESS : 0))).toMatchInlineSnapshot(`
       [
-        "Time can stop while the timer round of node is running: unless an action or a fault intervenes, only "receive ping" and "receive pong" can happen, forever. The last 8 of the 598 steps that lead there: (591) node: receives ping from node; (592) node: receives pong from node; (593) a tick passes; (594) node: timer round fires; (595) node: receives ping from node; (596) node: receives pong from node; (597) a tick passes; (598) node: timer round fires.",
+        "Time can stop while the timer round of node is running: unless an action or a fault intervenes, only "receive ping" and "receive pong" can happen, forever. The last 10 of the 598 steps that lead there: (589) a tick passes; (590) node: timer round fires; (591) node: receives ping from node; (592) node: receives pong from node; (593) a tick passes; (594) node: timer round fires; (595) node: receives ping from node; (596) node: receives pong from node; (597) a tick passes; (598) node: timer round fires.",
       ]
     `);
   });
@@ -179,7 +179,7 @@ describe('goal-undone', () => {
   const initial = () => 'busy' as const;
 
   test('names the fault and the steps that lead there', async () => {
-    expect(await strictWarning(noFailover)).toMatchInlineSnapshot(`"[goal-undone: a live node leads] After a fault (node-2: crashes), "a live node leads" becomes false again, and a fair execution never restores it. The last 8 of the 9 steps that lead there: (2) node-1: timer backoff fires; (3) node-2: receives claim from node-1; (4) node-2: timer backoff fires; (5) node-1: receives claim from node-2; (6) a tick passes; (7) node-2: timer listen fires; (8) node-1: receives elected from node-2; (9) node-2: crashes. eventually requires its goal only once, so this pass says nothing about recovery. If the goal must be restored, use eventuallyAlways or alwaysEventually. See "Does it recover?" in docs/how-to/checking-timeouts.md."`);
+    expect(await strictWarning(noFailover)).toMatchInlineSnapshot(`"[goal-undone: a live node leads] After a fault (node-2: crashes), "a live node leads" becomes false again, and a fair execution never restores it. The steps that lead there: (1) a tick passes; (2) node-1: timer backoff fires; (3) node-2: receives claim from node-1; (4) node-2: timer backoff fires; (5) node-1: receives claim from node-2; (6) a tick passes; (7) node-2: timer listen fires; (8) node-1: receives elected from node-2; (9) node-2: crashes. The operator eventually requires its goal only once, so this pass says nothing about recovery. If the goal must be restored, use eventuallyAlways or alwaysEventually. See "Does it recover?" in docs/how-to/checking-timeouts.md."`);
   });
 
   test('is silent if the goal is restored', async () => {
