@@ -25,7 +25,9 @@ const model = protocol({ name: 'echo', roles });
 const base = {
   about: 'a node greets itself',
   synchronous: true,
-  properties: [invariant('one message', (_, world) => (world as World<unknown>).inFlight.size <= 1)],
+  properties: [
+    invariant('one message', (_, world) => (world as World<unknown>).inFlight.size <= 1),
+  ],
 };
 
 function rangeOf(of: Spec, selection: Partial<Selection> = {}) {

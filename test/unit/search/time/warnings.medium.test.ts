@@ -40,21 +40,23 @@ async function strictWarning(of: Spec) {
   return text.match(/\[[\w-]+: .*?checking-timeouts\.md\./)?.[0];
 }
 
-  const stops = <Local>(definition: Definition<Local>, set: SpecSettings = {}) =>
-    seen(
-      'time-stops',
-      spec(alone(definition), { about: '', synchronous: true, properties: [] }),
-      set,
-    );
-  const echo: Definition<number> = {
-    initial: ({ self }) => step(0, start('round', 2), send(self, PING)),
-    on: { ping: (me, { from }) => step(me, send(from, PING)) },
-    timers: { round: (me) => step(me) },
-  };
+const stops = <Local>(definition: Definition<Local>, set: SpecSettings = {}) =>
+  seen(
+    'time-stops',
+    spec(alone(definition), { about: '', synchronous: true, properties: [] }),
+    set,
+  );
+const echo: Definition<number> = {
+  initial: ({ self }) => step(0, start('round', 2), send(self, PING)),
+  on: { ping: (me, { from }) => step(me, send(from, PING)) },
+  timers: { round: (me) => step(me) },
+};
 
 describe('time-stops', () => {
   test('names the timers, the exchange and the steps that lead there', async () => {
-    expect(await strictWarning(frozenTime)).toMatchInlineSnapshot(`"[time-stops: frozen-time] Time can stop while the timers lease of primary and takeover of standby are running: unless an action or a fault intervenes, only "receive batch" and "receive fetch" can happen, forever. The steps that lead there: (1) primary: stream. A tick waits for this exchange to end, so no timeout was checked during it. Set a latency, or wait for a timer of at least one tick between rounds. See "When time stops" in docs/how-to/checking-timeouts.md."`);
+    expect(await strictWarning(frozenTime)).toMatchInlineSnapshot(
+      `"[time-stops: frozen-time] Time can stop while the timers lease of primary and takeover of standby are running: unless an action or a fault intervenes, only "receive batch" and "receive fetch" can happen, forever. The steps that lead there: (1) primary: stream. A tick waits for this exchange to end, so no timeout was checked during it. Set a latency, or wait for a timer of at least one tick between rounds. See "When time stops" in docs/how-to/checking-timeouts.md."`,
+    );
   });
 
   test('can be accepted', async () => {
@@ -102,7 +104,6 @@ describe('time-stops', () => {
       await stops<number>({ ...echo, on, actions: { quit: () => step(1) } }, { loss: 1 }),
     ).toHaveLength(1);
   });
-
 });
 
 describe('time-stops in larger models', () => {
@@ -179,7 +180,9 @@ describe('goal-undone', () => {
   const initial = () => 'busy' as const;
 
   test('names the fault and the steps that lead there', async () => {
-    expect(await strictWarning(noFailover)).toMatchInlineSnapshot(`"[goal-undone: a live node leads] After a fault (node-2: crashes), "a live node leads" becomes false again, and a fair execution never restores it. The steps that lead there: (1) a tick passes; (2) node-1: timer backoff fires; (3) node-2: receives claim from node-1; (4) node-2: timer backoff fires; (5) node-1: receives claim from node-2; (6) a tick passes; (7) node-2: timer listen fires; (8) node-1: receives elected from node-2; (9) node-2: crashes. The operator eventually requires its goal only once, so this pass says nothing about recovery. If the goal must be restored, use eventuallyAlways or alwaysEventually. See "Does it recover?" in docs/how-to/checking-timeouts.md."`);
+    expect(await strictWarning(noFailover)).toMatchInlineSnapshot(
+      `"[goal-undone: a live node leads] After a fault (node-2: crashes), "a live node leads" becomes false again, and a fair execution never restores it. The steps that lead there: (1) a tick passes; (2) node-1: timer backoff fires; (3) node-2: receives claim from node-1; (4) node-2: timer backoff fires; (5) node-1: receives claim from node-2; (6) a tick passes; (7) node-2: timer listen fires; (8) node-1: receives elected from node-2; (9) node-2: crashes. The operator eventually requires its goal only once, so this pass says nothing about recovery. If the goal must be restored, use eventuallyAlways or alwaysEventually. See "Does it recover?" in docs/how-to/checking-timeouts.md."`,
+    );
   });
 
   test('is silent if the goal is restored', async () => {
