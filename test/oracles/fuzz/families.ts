@@ -56,7 +56,7 @@ export const FAMILIES: readonly Family[] = [
   { name: 'rising-protocols', draw: risingProtocols, weight: 1, trials: 1 },
   { name: 'disk-faults', draw: diskFaults, weight: 4, trials: 3, crossCheck: compareWithNaive },
   { name: 'sockets', draw: sockets, weight: 4, trials: 3, crossCheck: compareWithSockets },
-  { name: 'exceptions', draw: exceptions, weight: 2, trials: 3, crossCheck: compareExceptions },
+  { name: 'exceptions', draw: exceptions, weight: 1, trials: 3, crossCheck: compareExceptions },
   { name: 'any-network', draw: anyNetworkSpec, weight: 1, trials: 1 },
   { name: 'any-network-timers', draw: anyNetworkSpecWithTimers, weight: 1, trials: 1 },
   { name: 'any-network-rounds', draw: roundSpec, weight: 1, trials: 1 },

@@ -88,6 +88,15 @@ describe.each(SITES)('a failure (%s)', (site) => {
   });
 });
 
+test('a failure does not count in a step that a limit leaves unexplored', async () => {
+  const model = observe(shop, { initial: 1, note: { node: () => priceOf(3) }, record: () => 1 });
+  const subject = spec(model, {
+    about,
+    properties: [invariant('is cheap', (_, { history }) => history <= 3)],
+  });
+  expect(await verdictOf(subject, { limits: { depth: 0 } })).toBe('inconclusive');
+});
+
 test('the spread of rising numbers prunes a step with its failures', async () => {
   const Term = rising('term');
   type Terms = { readonly old: Rising<'term'>; readonly now: Rising<'term'> };
