@@ -4,6 +4,7 @@
  */
 
 import {
+  CannotFold,
   DependsOnGap,
   FunctionFailed,
   LimitReached,
@@ -11,15 +12,16 @@ import {
 } from '../language/errors.ts';
 import { isLiveness } from '../language/property/property.ts';
 import type { Configuration, Folding } from '../language/spec/configuration.ts';
-import { recordDistances } from '../language/values/rising.ts';
+import { NumberUse } from '../language/values/number-use.ts';
 import { REJECTED_BY_REPLAY } from './confirm.ts';
 import { withObservationsOf } from './engine/observations.ts';
 import { skips } from './engine/purposes.ts';
-import type {
-  EngineResult,
-  PropertyResult,
-  SearchOptions,
-  SearchProgress,
+import {
+  type EngineResult,
+  type PropertyResult,
+  type SearchOptions,
+  type SearchProgress,
+  undecided,
 } from './engine/result.ts';
 import { searchFor } from './engine/search-for.ts';
 import { stopConditionFor } from './engine/stop-condition.ts';
@@ -30,9 +32,6 @@ import { foldingObstacle, spreadsOf } from './semantics/foldable.ts';
 
 /** The spread may have been all that kept a model finite, so the states of the second search are limited by those of the first. */
 const GROWTH = { factor: 30, allowance: 50_000 };
-
-/** The limit on the different long distances by which a model advances its numbers. Each adds tests to every call. */
-const MAX_DISTANCES = 16;
 
 /**
  * Adds to the result of a search what a folded search decides, or why that decides nothing.
@@ -53,6 +52,9 @@ export async function withFoldedSearch(
     ? { ...first, foldingFailure: second }
     : combine(configuration, first, second);
 }
+
+/** Unlike the other operators, `leadsTo` holds within the bounds if they prune only while nothing is pending. */
+const TRIGGER_BEYOND_SPREAD = 'a step that a spread prunes may lead to a state that triggers it';
 
 const isOpen = ({ kind, status }: PropertyResult): boolean =>
   isLiveness(kind) && status === 'undecided';
@@ -87,21 +89,13 @@ async function searchWithNarrowestFolds(
 ): Promise<EngineResult | string> {
   const seconds = startStopwatch();
   const spread = Math.max(...spreadsOf(configuration).map(({ limit }) => limit));
-  const distances = new Set<number>();
-  const stopRecording = recordDistances(distances);
-  try {
-    for (let minGap = 1; distances.size <= MAX_DISTANCES; ) {
-      const folding = { minGap, distances: [...distances] };
-      const remaining = { ...options, limits: limitsAfter(options.limits, seconds()) };
-      const result = await searchOnce(configuration, folding, remaining, states).catch(asFailure);
-      if (result instanceof DependsOnGap && minGap < spread) minGap++;
-      else if (result instanceof Error) return result.message.replace(/\.?(\n.*)?$/s, '');
-      // A search that has met a new distance is repeated, so that every call is tested with it.
-      else if (result.stopped || distances.size === folding.distances.length) return result;
-    }
-    return `the model calls plus() with more than ${MAX_DISTANCES} long distances`;
-  } finally {
-    stopRecording();
+  for (let minGap = 1; ; minGap++) {
+    const folding = { minGap, use: new NumberUse() };
+    const remaining = { ...options, limits: limitsAfter(options.limits, seconds()) };
+    const result = await searchOnce(configuration, folding, remaining, states).catch(asFailure);
+    if (!(result instanceof Error)) return result;
+    if (!(result instanceof DependsOnGap && minGap < spread))
+      return result.message.replace(/\.?(\n.*)?$/s, '');
   }
 }
 
@@ -126,28 +120,31 @@ function searchOnce(
 
 /** @throws the error, unless folding may be its cause. Folded states have numbers that the real model need not reach */
 function asFailure(error: unknown): Error {
-  for (const kind of [DependsOnGap, NotShiftInvariant, FunctionFailed, LimitReached])
+  for (const kind of [CannotFold, NotShiftInvariant, FunctionFailed, LimitReached])
     if (error instanceof kind) return error;
   throw error;
 }
 
-/** The second search decides the open liveness properties, and may add violations. All other results stay those within the spread. */
+/** The second search decides the liveness properties, and may add violations. All other results stay those within the spread. */
 function combine(
   configuration: Configuration,
   first: EngineResult,
   second: EngineResult,
 ): EngineResult {
+  const isPruned = prunedFamilies(configuration, second).length > 0;
   const properties = second.properties.map((later, index) => {
     const earlier = first.properties[index];
-    if (earlier === undefined) return later;
-    const isNew =
-      later.status === 'violated'
-        ? earlier.status !== 'violated'
-        : later.status === 'holds' && isOpen(earlier);
-    return isNew ? later : earlier;
+    if (earlier?.status === 'violated') return earlier;
+    if (earlier === undefined || later.status === 'violated') return later;
+    if (!isLiveness(later.kind)) return earlier;
+    return isPruned && later.kind === 'leads-to' && later.status === 'holds'
+      ? { ...undecided(later), reason: TRIGGER_BEYOND_SPREAD }
+      : later;
   });
   const foldingFailure = properties.some(isOpen) ? explainFailure(second) : undefined;
-  if (properties.every((property, index) => property === first.properties[index]))
+  const isNew = ({ status }: PropertyResult, index: number) =>
+    status !== 'undecided' && status !== first.properties[index]?.status;
+  if (!properties.some(isNew))
     return { ...first, foldingFailure, ...(isCutOff(second) && { stopped: second.stopped }) };
   return {
     ...withObservationsOf(second, [first]),

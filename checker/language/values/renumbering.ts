@@ -35,5 +35,6 @@ export const renumberingBetween =
   (from: readonly number[], to: readonly number[]): Renumbering =>
   (number) => {
     const index = from.findLastIndex((lower) => lower <= number);
-    return number + (to[index] ?? 0) - (from[index] ?? 0);
+    // The subtraction comes first, because the sum of two large numbers would be rounded.
+    return number - (from[index] ?? 0) + (to[index] ?? 0);
   };

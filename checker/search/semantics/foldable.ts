@@ -4,6 +4,7 @@ import { adversaryOf } from '../../language/model/adversary/definition.ts';
 import { isLiveness } from '../../language/property/property.ts';
 import type { Configuration, ConfiguredBound } from '../../language/spec/configuration.ts';
 import { FAULTS, type ProtocolFault } from '../../language/spec/faults.ts';
+import { NumberUse } from '../../language/values/number-use.ts';
 
 /** The faults with which folding is tested. */
 const SUPPORTED_FAULTS: readonly ProtocolFault[] = [
@@ -51,5 +52,7 @@ export function allowingFolds(configuration: Configuration): Configuration {
     configuration.rising &&
     configuration.properties.some(({ kind }) => isLiveness(kind)) &&
     foldingObstacle(configuration) === undefined;
-  return mayFold ? { ...configuration, folding: { minGap: 1, distances: [] } } : configuration;
+  return mayFold
+    ? { ...configuration, folding: { minGap: 1, use: new NumberUse() } }
+    : configuration;
 }

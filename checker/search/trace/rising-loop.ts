@@ -2,8 +2,8 @@
 
 import type { Configuration } from '../../language/spec/configuration.ts';
 import { canonicalKey } from '../../language/values/canonical-key.ts';
+import { NumberUse } from '../../language/values/number-use.ts';
 import { renumber, renumberingBetween, risingNumbers } from '../../language/values/renumbering.ts';
-import { recordDistances } from '../../language/values/rising.ts';
 import { toStateValue } from '../../language/values/state-value.ts';
 import { checkDeadline } from '../limits/deadline.ts';
 import { exceededBound } from '../semantics/configured-system.ts';
@@ -14,7 +14,7 @@ import type { ModelState, Successor } from '../semantics/transition-system.ts';
 import { signatureOf } from '../semantics/transition-text.ts';
 import { lastStateOf, type ModelExecution, statesOf } from './execution.ts';
 
-/** A loop that changes a gap is repeated at least this often, and until the gap has passed every argument of `plus`. */
+/** A loop that changes a gap is repeated at least this often, and until the gap has passed every distance by which the model advances a number. */
 const MIN_REPEATS = 8;
 const MAX_REPEATS = 1000;
 /** It is then repeated once more, as if this many rounds had passed. */
@@ -70,18 +70,14 @@ function earlyRounds(
   first: ModelExecution,
 ): readonly ModelExecution[] | undefined {
   const rounds = [first];
-  const distances = new Set([MIN_REPEATS]);
-  const stopRecording = recordDistances(distances);
-  try {
-    for (let last = first; rounds.length <= Math.max(...distances); rounds.push(last)) {
-      const next = repeatFrom(configuration, last, lastStateOf(last));
-      if (next === undefined || Math.max(...distances) > MAX_REPEATS) return undefined;
-      last = next;
-    }
-    return rounds;
-  } finally {
-    stopRecording();
+  const use = new NumberUse();
+  while (rounds.length <= Math.max(MIN_REPEATS, use.longestDistance)) {
+    const last = rounds.at(-1)!;
+    const next = repeatFrom(configuration, last, lastStateOf(last), use);
+    if (next === undefined || use.longestDistance > MAX_REPEATS) return undefined;
+    rounds.push(next);
   }
+  return rounds;
 }
 
 function distantRound(
@@ -106,6 +102,7 @@ function repeatFrom(
   configuration: Configuration,
   round: ModelExecution,
   start: ModelState,
+  use = new NumberUse(),
 ): ModelExecution | undefined {
   const { system } = round;
   const keyOf = ({ transition, choice, target }: Successor) =>
@@ -118,7 +115,9 @@ function repeatFrom(
     const changes = changesBetween(configuration, sources[index]!, source);
     if (changes.some(({ from, to }) => from.length !== to.length)) return undefined;
     const key = keyOf({ ...step, target: renumberState(configuration, step.target, changes) });
-    const next = system.successors(source, step.transition).find((one) => keyOf(one) === key);
+    const next = use
+      .during(() => system.successors(source, step.transition))
+      .find((one) => keyOf(one) === key);
     if (!next || exceededBound(configuration, next.target, system.view(next.target)))
       return undefined;
     steps.push(next);

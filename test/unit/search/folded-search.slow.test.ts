@@ -191,7 +191,7 @@ describe('the check of that election', () => {
     );
     const narrow = ['--set', 'termSpread=1,late=1', '--property', 'it stands again'];
     expect((await checkCommand(election, ...narrow)).text).toContain(
-      'which still pruned some steps',
+      'did not help: a bound (termSpread) still prunes steps.',
     );
     expect((await checkCommand(election, '--set', 'jump=1')).text).toContain(
       'did not help: it does not support the fault jump.',

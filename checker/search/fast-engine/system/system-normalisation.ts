@@ -52,7 +52,12 @@ function shiftBack(
   original: Int32Array,
 ): number | undefined {
   const { tables } = states;
-  const { family, offset, map } = tables.shiftAt(shift);
+  const { family, offset, map, parts } = tables.shiftAt(shift);
+  if (parts)
+    return parts.reduce<number | undefined>(
+      (back, part) => (back === undefined ? back : shiftBack(states, part, slot, back, original)),
+      id,
+    );
   const values = states.valuesOf(slot);
   if (offset !== undefined)
     return values.numbersOf(id, family).min >= offset

@@ -8,16 +8,16 @@ afterEach(() => void vi.restoreAllMocks());
 const MODELS = 12;
 
 test('folding and probability 1 agree with a naive oracle on random protocols', async () => {
-  // The guards of these models look at most 4 ahead, so the test of 128 further widths would only take time.
+  // These models do not depend on absolute numbers, so a second search with further offsets would only take time.
   vi.spyOn(Normalisation.prototype, 'untested', 'get').mockReturnValue(0);
   const counts: Record<string, number> = {};
   for (let seed = 1; seed <= MODELS; seed++)
     for (const verdict of await compare(seed)) counts[verdict] = (counts[verdict] ?? 0) + 1;
   expect(counts).toMatchInlineSnapshot(`
     {
-      "holds": 9,
+      "holds": 11,
       "holds by chance": 2,
-      "undecided": 5,
+      "undecided": 3,
       "violated": 2,
       "violated despite chance": 11,
     }

@@ -29,17 +29,17 @@ function drawCase(random: Random) {
     const whole = isPruned && graphOf(model, Infinity, 400);
     if (!within || !whole) continue;
     const questions = KINDS.flatMap((kind) => drawQuestion(random, kind, within, whole) ?? []);
-    if (questions.length > 0) return { model, whole, questions };
+    if (questions.length > 0) return { model, within, whole, questions };
   }
 }
 
 /** One entry for each question: the verdict of both, `undecided`, `unknown` to the oracle, or a description of their difference. */
 export async function compare(seed: number): Promise<readonly string[]> {
-  const { model, whole, questions } = drawCase(randomNumbers(seed));
+  const { model, within, whole, questions } = drawCase(randomNumbers(seed));
   const configuration = configure(specOf(model, questions));
   const options = { strategy: 'bfs', seed: 1, limits: {}, keepGoing: true } as const;
   const first = await checkConfiguration(configuration, { ...options, purpose: 'engine test' });
-  const { properties, limits, foldingFailure } = await withFoldedSearch(
+  const { properties, folded, foldingFailure } = await withFoldedSearch(
     configuration,
     first,
     options,
@@ -49,14 +49,14 @@ export async function compare(seed: number): Promise<readonly string[]> {
   return questions.map((question, index) => {
     const { name, status } = properties[index]!;
     if (status === 'undecided') return status;
-    // A `leadsTo` holds within the bounds if they prune only after its goal is met.
-    if (status === 'holds' && question.kind === 'leadsTo' && limits.some(({ cut }) => cut > 0))
-      return 'undecided';
-    const expected = answer(whole, question);
+    // Without folding, a `leadsTo` is claimed only for the triggers within the spread.
+    const isBounded = status === 'holds' && question.kind === 'leadsTo' && !folded;
+    const graph = isBounded ? within : whole;
+    const expected = answer(graph, question);
     if (expected === 'unknown') return expected;
     if (status !== expected)
       return `seed ${seed}: "${name}" ${status}, but the oracle says ${expected}`;
-    return describeAgreement(whole, question, expected);
+    return describeAgreement(graph, question, expected);
   });
 }
 

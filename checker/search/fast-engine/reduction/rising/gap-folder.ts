@@ -6,14 +6,13 @@
  */
 
 import { getOrCreate, sumOf } from '../../../../language/collections.ts';
-import type { Folding } from '../../../../language/spec/configuration.ts';
 import type { NumberSet, RisingTables } from './rising-tables.ts';
 
-/** Far above `MAX_FOLDED_SPREAD`, and low enough for the numbers of the first eras to be interned cheaply. */
-const ERA = 2 ** 12;
+/** The longest distance by which a folded search lets a model advance a number. It is 35 years in milliseconds. */
+export const MAX_REACH = 2 ** 40;
 
-/** A width that passes any constant with which a model is likely to compare a distance. */
-const HUGE_WIDTH = 1_000_000;
+/** So wide that no number is advanced into the next era, and so a folded gap passes every threshold that `plus` can express. */
+const ERA = 2 * MAX_REACH;
 
 const eraOf = (number: number): number => Math.floor(number / ERA);
 
@@ -30,19 +29,19 @@ interface Fold {
 
 /** Folds the numbers of one family. */
 export class GapFolder {
-  /** The most folded gaps that a state has had. It is at least 1, so that a test notices a step that leaps into the next era. */
-  maxFoldedGaps = 1;
+  /** The most folded gaps that a state has had. */
+  maxFoldedGaps = 0;
+  readonly family: number;
+  readonly spread: number;
   readonly #tables: RisingTables;
-  readonly #family: number;
-  readonly #spread: number;
-  readonly #folding: Folding;
+  readonly #minGap: number;
   readonly #folds = new Map<NumberSet, Fold | false>();
 
-  constructor(tables: RisingTables, family: number, spread: number, folding: Folding) {
+  constructor(tables: RisingTables, family: number, spread: number, minGap: number) {
     this.#tables = tables;
-    this.#family = family;
-    this.#spread = spread;
-    this.#folding = folding;
+    this.family = family;
+    this.spread = spread;
+    this.#minGap = minGap;
   }
 
   /** False if the numbers do not fit their spread, even when folded. */
@@ -51,35 +50,25 @@ export class GapFolder {
   }
 
   #compute({ numbers }: NumberSet): Fold | false {
-    const folded = fold(numbers, this.#spread, this.#folding.minGap);
+    const folded = fold(numbers, this.spread, this.#minGap);
     if (folded === undefined) return false;
     const foldedGaps = eraOf(folded.at(-1) ?? 0);
     this.maxFoldedGaps = Math.max(this.maxFoldedGaps, foldedGaps);
     return {
-      shift: this.#tables.shiftBetween(this.#family, numbers, folded),
+      shift: this.#tables.shiftBetween(this.family, numbers, folded),
       lowestMoved: folded.find((number, index) => number !== numbers[index]),
       foldedGaps,
     };
   }
 
-  /**
-   * The shifts that give the folded gaps real widths, with which the model is tested. Each adds one of `extras` to one gap, and 1 to the
-   * others. So do further shifts with every amount that could make a distance equal to an argument of `plus`.
-   */
-  unfoldings(extras: readonly number[]): readonly number[] {
-    const reach = this.#spread + this.maxFoldedGaps;
-    const toDistances = this.#folding.distances.flatMap((distance) =>
-      Array.from({ length: Math.min(reach, distance) }, (_, index) => distance - index),
-    );
-    return [...new Set([...extras, ...toDistances, HUGE_WIDTH])].flatMap((extra) =>
-      Array.from({ length: this.maxFoldedGaps }, (_, gap) =>
-        this.#tables.idOfShift(`gap ${gap} plus ${extra}`, {
-          family: this.#family,
-          map: (number) =>
-            positionOf(number) + eraOf(number) + (eraOf(number) > gap ? extra - 1 : 0),
-        }),
-      ),
-    );
+  /** The shift that gives the folded gaps real widths, by adding a positive amount to each, from the lowest gap upwards. */
+  unfolding(amounts: readonly number[]): number {
+    const starts = [0];
+    for (const amount of amounts) starts.push(starts.at(-1)! + amount);
+    return this.#tables.idOfShift(`gaps plus ${amounts}`, {
+      family: this.family,
+      map: (number) => positionOf(number) + starts[Math.min(eraOf(number), amounts.length)]!,
+    });
   }
 }
 
@@ -92,10 +81,12 @@ function fold(
   spread: number,
   minGap: number,
 ): readonly number[] | undefined {
-  const gaps = numbers.slice(1).map((number, index) => ({
-    width: positionOf(number) - positionOf(numbers[index]!),
-    isFolded: eraOf(number) > eraOf(numbers[index]!),
-  }));
+  const gaps = numbers.slice(1).map((number, index) => {
+    const width = positionOf(number) - positionOf(numbers[index]!);
+    // A deadline in milliseconds would take millions of rounds of the loop below.
+    const isFolded = width > spread || eraOf(number) > eraOf(numbers[index]!);
+    return { width: Math.min(width, spread), isFolded };
+  });
   for (let excess = sumOf(gaps, ({ width }) => width) - spread; excess > 0; excess--) {
     const widest = gaps.reduce((wide, gap) => (gap.width > wide.width ? gap : wide));
     widest.width--;

@@ -8,7 +8,7 @@ import {
 } from '../../../../language/values/renumbering.ts';
 
 /** The minimum of a family that does not occur. It exceeds every real number. */
-export const ABSENT = 2 ** 30;
+export const ABSENT = 2 ** 53;
 
 /** The different numbers of one family in a value. */
 export interface NumberSet {
@@ -27,6 +27,8 @@ interface Shift {
   readonly map: Renumbering;
   /** Present if it adds this to every number. */
   readonly offset?: number;
+  /** Present if it renumbers several families: the shift of each. The other fields are then those of the first. */
+  readonly parts?: readonly number[];
 }
 
 export class RisingTables {
@@ -77,6 +79,12 @@ export class RisingTables {
       this.idOfShift(offset, { family, offset, map: (number) => number + offset })
     );
   }
+
+  /** The id of the shift that applies one shift to each of several families. */
+  readonly compose = (parts: readonly number[]): number =>
+    parts.length === 1
+      ? parts[0]!
+      : this.idOfShift(`shifts ${parts}`, { ...this.shiftAt(parts[0]!), parts });
 
   /** The id of the shift that turns one ascending list of numbers into another. */
   shiftBetween(family: number, from: readonly number[], to: readonly number[]): number {

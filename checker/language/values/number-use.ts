@@ -1,0 +1,71 @@
+/**
+ * Records how a model uses its rising numbers. A function can tell two widths of a gap apart only by advancing a number across it, or by
+ * converting the numbers on both sides, so this shows which widths are worth testing.
+ */
+
+import { getOrCreate } from '../collections.ts';
+import { Rising, type RisingListener, risingListener } from './rising.ts';
+
+/** No distance is recorded beyond this many, because a function that counts its way to a threshold would add one for each step. */
+export const MAX_DISTANCES = 400;
+
+/** A sequence of calls of `plus` and `next`, each on the result of the last. */
+interface Chain {
+  /** The distance to its end from each number on the way. Any of them may have been in the input too. */
+  readonly distances: readonly number[];
+  /** The longer chains that have occurred, by the distance that they add. */
+  readonly extensions: Map<number, Chain>;
+}
+
+export class NumberUse {
+  /** For each family, the distances by which a call has advanced a number, with one `plus` or with a chain of `plus` and `next`. */
+  readonly distances = new Map<string, Set<number>>();
+  /** The number of distances in all families. */
+  distanceCount = 0;
+  /** The greatest distance between two numbers of one family that a call has converted, for `<` or with `Number`, since it was last reset. */
+  widestSpan = 0;
+  /** The empty chain of each family. */
+  readonly #roots = new Map<string, Chain>();
+  /** The chain by which the running call has made each number. */
+  readonly #made = new Map<Rising, Chain>();
+  /** For each family, the first number that the running call has converted. */
+  readonly #converted = new Map<string, number>();
+
+  /** Runs one call of the model. */
+  during<Result>(call: () => Result): Result {
+    if (this.#made.size > 0) this.#made.clear();
+    if (this.#converted.size > 0) this.#converted.clear();
+    return risingListener.with(this.#listener, call);
+  }
+
+  /** 0 if no number was advanced. */
+  get longestDistance(): number {
+    return Math.max(0, ...[...this.distances.values()].flatMap((all) => [...all]));
+  }
+
+  #extend(family: string, chain: Chain, distance: number): Chain {
+    const distances = [...new Set([0, ...chain.distances])].map((earlier) => earlier + distance);
+    const all = getOrCreate(this.distances, family, () => new Set<number>());
+    this.distanceCount -= all.size;
+    for (const one of distances) all.add(one);
+    this.distanceCount += all.size;
+    return { distances, extensions: new Map() };
+  }
+
+  readonly #listener: RisingListener = {
+    onAdvance: (from, distance, to) => {
+      if (this.distanceCount > MAX_DISTANCES) return;
+      const chain = this.#made.get(from) ?? getOrCreate(this.#roots, from.family, emptyChain);
+      const extend = () => this.#extend(from.family, chain, distance);
+      this.#made.set(to, getOrCreate(chain.extensions, distance, extend));
+    },
+    onConvert: (value) => {
+      const number = Rising.numberOf(value);
+      if (number < 0) return;
+      const first = getOrCreate(this.#converted, value.family, () => number);
+      this.widestSpan = Math.max(this.widestSpan, Math.abs(number - first));
+    },
+  };
+}
+
+const emptyChain = (): Chain => ({ distances: [], extensions: new Map() });

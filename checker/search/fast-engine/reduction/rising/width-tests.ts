@@ -1,0 +1,147 @@
+/**
+ * Chooses the real widths that the folded gaps are given when a function is tested, which must not change its result.
+ *
+ * A function that only advances and compares its numbers changes its result only at a width that one of its distances spans exactly. So
+ * every input is tested with every combination of those widths, in all gaps of all families. Arithmetic with `Number` shows no distances, so
+ * a call that converts numbers on both sides of a gap is also tested with fixed widths.
+ */
+
+import { addCount, range } from '../../../../language/collections.ts';
+import { CannotFold } from '../../../../language/errors.ts';
+import { MAX_DISTANCES, type NumberUse } from '../../../../language/values/number-use.ts';
+import type { TestedFunction } from '../transformations.ts';
+import { type GapFolder, MAX_REACH } from './gap-folder.ts';
+import type { RisingTables } from './rising-tables.ts';
+
+/** The widths for every call that converts numbers across a gap. The large one passes a small window whose edges they have missed. */
+const FEW_WIDTHS = [...range(1, 9), 1000];
+const MORE_WIDTHS = range(9, 129);
+
+/** `MORE_WIDTHS` are tried on the first inputs of the search and of each function, and then on every so many. */
+const SAMPLE = { first: 1024, firstOfFunction: 64, interval: 128 };
+
+/** The limit on the combinations of widths with which each input is tested. */
+const MAX_COMBINATIONS = 4096;
+
+/** The gaps of a family share this width in the widest test, which leaves room for the distances of `plus`. */
+const WIDEST = 2 ** 53 - 4 * MAX_REACH;
+
+interface Shifts {
+  readonly combinations: readonly number[];
+  readonly few: readonly number[];
+  readonly more: readonly number[];
+}
+
+export class WidthTests {
+  /** Whether `MORE_WIDTHS` are still to be tried. */
+  isThorough = true;
+  readonly #tables: RisingTables;
+  readonly #folders: readonly GapFolder[];
+  readonly #use: NumberUse;
+  /** For each function, the number of its inputs for which it may have converted numbers across a gap. */
+  readonly #inputs = new Map<string, number>();
+  #totalInputs = 0;
+  #shifts: Shifts = { combinations: [], few: [], more: [] };
+  /** The number of distances and gaps for which `#shifts` were chosen. Both only grow. */
+  #version = 0;
+
+  constructor(tables: RisingTables, folders: readonly GapFolder[], use: NumberUse) {
+    this.#tables = tables;
+    this.#folders = folders;
+    this.#use = use;
+  }
+
+  /**
+   * The shifts for one input. The caller runs each test before it asks for the next, because a test can reveal further distances.
+   * @throws CannotFold if the model's distances are too long or too many
+   */
+  *shiftsFor({ name, isMemoisedByReads }: TestedFunction): Generator<number, void, void> {
+    let isSampled: boolean | undefined;
+    this.#use.widestSpan = 0;
+    for (let tested: Shifts | undefined; tested !== this.#currentShifts(); ) {
+      tested = this.#shifts;
+      yield* tested.combinations;
+      // A memoised result hides the conversions of its call, and at another width the function may read more of this input.
+      const mayConvert = isMemoisedByReads && this.#inputs.has(name);
+      if (!mayConvert && this.#use.widestSpan <= 2 * MAX_REACH) continue;
+      yield* tested.few;
+      isSampled ??= this.#isSampled(name) && this.isThorough;
+      if (isSampled) yield* tested.more;
+    }
+  }
+
+  #isSampled(name: string): boolean {
+    const inputs = addCount(this.#inputs, name);
+    return (
+      ++this.#totalInputs <= SAMPLE.first ||
+      inputs <= SAMPLE.firstOfFunction ||
+      inputs % SAMPLE.interval === 0
+    );
+  }
+
+  #currentShifts(): Shifts {
+    let version = this.#use.distanceCount;
+    for (const { maxFoldedGaps } of this.#folders) version += maxFoldedGaps;
+    if (version === this.#version) return this.#shifts;
+    this.#version = version;
+    this.#shifts = {
+      combinations: this.#combinations(),
+      few: this.#oneGapAtATime(FEW_WIDTHS),
+      more: this.#oneGapAtATime(MORE_WIDTHS),
+    };
+    return this.#shifts;
+  }
+
+  #combinations(): readonly number[] {
+    const { distanceCount, longestDistance } = this.#use;
+    if (longestDistance > MAX_REACH)
+      throw new CannotFold(`the model advances a number by ${longestDistance}, which is above 2⁴⁰`);
+    if (distanceCount > MAX_DISTANCES)
+      throw new CannotFold(`the model advances numbers by more than ${MAX_DISTANCES} distances`);
+    const families = this.#folders
+      .filter(({ maxFoldedGaps }) => maxFoldedGaps > 0)
+      .map((folder) => ({ folder, widths: this.#criticalWidths(folder) }));
+    const count = families.reduce(
+      (product, { folder, widths }) => product * widths.length ** folder.maxFoldedGaps,
+      1,
+    );
+    if (count > MAX_COMBINATIONS)
+      throw new CannotFold(
+        `its distances and folded gaps need more than ${MAX_COMBINATIONS} tests of each call`,
+      );
+    if (families.length === 0) return [];
+    const shifts = families.map(({ folder, widths }) =>
+      tuplesOf(range(0, folder.maxFoldedGaps).map(() => widths)).map((all) =>
+        folder.unfolding(all),
+      ),
+    );
+    // Each family comes alone first, so that a failure names no more families than it needs.
+    return [...new Set([...shifts.flat(), ...tuplesOf(shifts).map(this.#tables.compose)])];
+  }
+
+  /** The narrowest and the widest width, and each one at which two numbers of a state can be exactly one of the distances apart. */
+  #criticalWidths({ family, spread, maxFoldedGaps }: GapFolder): readonly number[] {
+    const distances = this.#use.distances.get(this.#tables.families[family]!) ?? [];
+    const spanned = [...distances].flatMap((distance) =>
+      range(Math.max(1, distance - spread - maxFoldedGaps + 1), distance + 1),
+    );
+    return [...new Set([1, ...spanned, Math.floor(WIDEST / maxFoldedGaps)])];
+  }
+
+  /** The other gaps of the family are as narrow as possible, and the other families stay folded. */
+  #oneGapAtATime(widths: readonly number[]): readonly number[] {
+    return this.#folders.flatMap((folder) => {
+      const narrow = range(0, folder.maxFoldedGaps).map(() => 1);
+      return widths.flatMap((width) =>
+        narrow.map((_, gap) => folder.unfolding(narrow.with(gap, width))),
+      );
+    });
+  }
+}
+
+/** Every way to choose one item of each list. */
+const tuplesOf = (lists: readonly (readonly number[])[]): readonly (readonly number[])[] =>
+  lists.reduce<readonly (readonly number[])[]>(
+    (tuples, list) => tuples.flatMap((tuple) => list.map((item) => [...tuple, item])),
+    [[]],
+  );
