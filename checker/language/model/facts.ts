@@ -1,6 +1,6 @@
 /** Implements `remember`, a history variable that consists of growing sets of facts. */
 
-import { isRecord, Set } from 'immutable';
+import { isOrdered, isRecord, Set } from 'immutable';
 import { mapValues } from '../collections.ts';
 import { ModelError } from '../errors.ts';
 import { unknownName } from '../suggestions.ts';
@@ -94,7 +94,8 @@ export function remember<Locals, Parameters, R extends Rules, F extends Facts>(
         mapValues(history, (oldFacts, kind) =>
           oldFacts.union(newFacts.flatMap((entry) => (entry.kind === kind ? [entry.fact] : []))),
         ) as F,
-      isMonotonic: true,
+      // An `OrderedSet` also records the order of its facts.
+      isMonotonic: !Object.values(facts).some(isOrdered),
     },
   );
   return definedBy(observed, definition);

@@ -24,7 +24,7 @@ export function possibleRounds({ model, bounds }: Configuration): readonly Measu
   const roles = [...new Set(model.processes.map(({ roleName }) => roleName))];
   if (roles.length > 1) return `the protocol has more than one role (${joinNames(roles)})`;
   if (model.history && !model.history.isMonotonic)
-    return 'only remember, unlike observe, records a history that ignores the order of events';
+    return 'its history may depend on the order of events, unlike the plain Sets of remember';
   const overall = bounds.find(({ measure }) => measure.type === 'state');
   if (overall) return `the bound "${overall.name}" reads whole states, unlike an atMost`;
   const measures = bounds.flatMap(({ name, measure }) =>

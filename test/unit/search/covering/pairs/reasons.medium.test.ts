@@ -1,5 +1,5 @@
 // A report says why the pair proof gave up, or was not tried.
-import { List, Set } from 'immutable';
+import { List, OrderedSet, Set } from 'immutable';
 import { afterEach, beforeEach, describe, expect, test } from 'vitest';
 import {
   atMost,
@@ -44,6 +44,9 @@ const nodeWith = ({ actions, on, ...rest }: Partial<Role>) =>
     },
     ...rest,
   });
+
+const ORDER_MATTERS =
+  'its history may depend on the order of events, unlike the plain Sets of remember';
 
 const poll = (changes: Partial<Role> = {}, count = 2) =>
   protocol({ name: 'poll', roles: () => ({ node: { count, role: nodeWith(changes) } }) });
@@ -96,16 +99,18 @@ const twoRoles = spec(two.protocol({ name: 'two-roles', roles }), {
 });
 
 describe('the proof is not tried', () => {
+  const inOrder = remember(poll(), {
+    facts: { rounds: OrderedSet<number>() },
+    by: { node: (_, { round }) => ({ rounds: round }) },
+  });
   const observed = observe(poll(), { initial: List<number>(), note: {}, record: (all) => all });
   const overall = atMostOverall<Subject>(2, ({ node }) => node.count(({ x }) => x > 0));
   const finite = poll({ actions: { begin: (me) => step({ ...me, round: 1 }) } });
 
   test.each([
     ['the protocol has more than one role (node and idle)', twoRoles],
-    [
-      'only remember, unlike observe, records a history that ignores the order of events',
-      specOf(observed),
-    ],
+    [ORDER_MATTERS, specOf(observed)],
+    [ORDER_MATTERS, specOf(inOrder)],
     [
       'the bound "overall" reads whole states, unlike an atMost',
       specOf(poll(), { bounds: { maxRound, overall } }),
