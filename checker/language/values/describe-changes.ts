@@ -4,6 +4,7 @@ import { groupBy, ownValue } from '../collections.ts';
 import { areEqualJson, type Json, stringifyJson } from './canonical.ts';
 import { formatJson } from './format.ts';
 import { decodeJson, isObject, type JsonObject } from './json.ts';
+import { classOf, withClassField, withDistinctClasses } from './record-classes.ts';
 
 /** The longest `before → after` of a list element, in characters; longer ones are compared recursively. */
 const MAX_ELEMENT_LENGTH = 48;
@@ -16,11 +17,20 @@ const SHORT_LIST = { items: 4, characters: 72 };
  * `nextIndex server-2: 2 → 1`. With the old value, they determine the contents of the new one. Empty if the values are equal.
  */
 export function describeChanges(before: Json, after: Json, path = ''): readonly string[] {
+  if (areEqualJson(before, after)) return [];
+  const [old = before, current = after] = withDistinctClasses([before, after]);
+  return diff(old, current, path);
+}
+
+function diff(before: Json, after: Json, path: string): readonly string[] {
   if (stringifyJson(before) === stringifyJson(after)) return [];
-  const old = decodeJson(before);
-  const current = decodeJson(after);
+  const decode = (json: Json) =>
+    decodeJson(classOf(before) === classOf(after) ? json : withClassField(json));
+  const [old, current] = [decode(before), decode(after)];
   if (old.kind === 'record' && current.kind === 'record')
     return diffRecords(old.fields, current.fields, path);
+  if (old.kind !== 'scalar' && typeOf(before) !== typeOf(after) && areEqualJson(old, current))
+    return [joinWithSpaces(path, typeOf(before), '→', typeOf(after))];
   if (old.kind === current.kind && membersOf(after)?.length === 0 && path !== '')
     return [`${path} → ${formatJson(after)}`];
   if (isReordered(before, after)) return [formatChange(path, before, after)];
@@ -34,6 +44,21 @@ export function describeChanges(before: Json, after: Json, path = ''): readonly 
   if (old.kind === 'list' && current.kind === 'list' && !areEqualJson(old.items, current.items))
     return diffLists(old.items, current.items, path);
   return [formatChange(path, before, after)];
+}
+
+const TYPES: Readonly<Record<string, string>> = {
+  '#array': 'array',
+  '#stack': 'Stack',
+  '#set': 'Set',
+  '#ordered-set': 'OrderedSet',
+  '#map': 'Map',
+  '#ordered-map': 'OrderedMap',
+};
+
+/** The type of a collection, or the class of a record. */
+export function typeOf(json: Json): string {
+  if (!isObject(json)) return 'List';
+  return String(classOf(json) ?? ownValue(TYPES, Object.keys(json)[0] ?? '') ?? 'object');
 }
 
 /** The items of a list or a set, or the keys of a map; undefined for other values. */
@@ -64,7 +89,7 @@ function diffRecords(before: JsonObject, after: JsonObject, path: string): reado
       return formatItems(childPath, old === undefined ? '+' : '−', [formatJson(value)]);
     return old !== undefined && current === undefined
       ? `${childPath} ${formatJson(old)} → absent`
-      : describeChanges(old ?? null, current ?? null, childPath);
+      : diff(old ?? null, current ?? null, childPath);
   });
 }
 
@@ -81,7 +106,7 @@ function diffMaps(before: Entries, after: Entries, path: string): readonly strin
     .map(([key, value]) => `${formatJson(key)}: ${formatJson(value)}`);
   const changed = before.flatMap(([key, value]) => {
     const next = current.get(stringifyJson(key));
-    return next === undefined ? [] : describeChanges(value, next, keyPath(path, key));
+    return next === undefined ? [] : diff(value, next, keyPath(path, key));
   });
   return [
     ...formatItems(path, '−', removed, '{}'),
@@ -130,9 +155,7 @@ function describeSplice(
 
 function diffElement(before: Json, after: Json, path: string): readonly string[] {
   const formatItems = formatChange(path, before, after);
-  return formatItems.length <= MAX_ELEMENT_LENGTH
-    ? [formatItems]
-    : describeChanges(before, after, path);
+  return formatItems.length <= MAX_ELEMENT_LENGTH ? [formatItems] : diff(before, after, path);
 }
 
 const formatChange = (path: string, before: Json, after: Json): string =>

@@ -16,7 +16,8 @@ export interface NamedPath {
 }
 
 export function withNames(replayer: PathReplayer, path: ExplorerPath): NamedPath | undefined {
-  const replayed = replayer.replay(path);
+  const choices = [...path.choices, ...(path.otherDraws ?? [])];
+  const replayed = replayer.replay({ ...path, choices });
   if (typeof replayed === 'string') return undefined;
   const steps = replayed.nodes.map((node) => {
     const step = node.execution.steps.at(-1);
@@ -49,12 +50,15 @@ export function renumberPath(replayer: PathReplayer, { path, steps }: NamedPath)
     indices.push(match[0]);
     node = match[1];
   }
-  const [[start = 0, ...choices], lostStep] = [indices, steps[indices.length]];
-  const prefix = stepTo({ ...(lostStep ? emptyPath(path) : path), start, choices }, path.taken);
-  const step = `step ${indices.length} of ${steps.length - 1} (${lostStep?.name})`;
+  const [[start = 0, ...all], lostStep] = [indices, steps[indices.length]];
+  const length = Math.min(path.choices.length, steps.length - 1);
+  const whole = { ...path, otherDraws: path.otherDraws && all.slice(length) };
+  const prefix = { ...(lostStep ? emptyPath(path) : whole), start, choices: all.slice(0, length) };
+  const step =
+    indices.length > length ? 'a step after another draw' : `step ${indices.length} of ${length}`;
   return {
-    path: prefix,
-    problem: lostStep && `The model has changed, and ${step} no longer applies.`,
+    path: stepTo(prefix, path.taken),
+    problem: lostStep && `The model has changed, and ${step} (${lostStep.name}) no longer applies.`,
   };
 }
 

@@ -20,6 +20,8 @@ export interface PageData {
 export interface HandlerSources {
   readonly handlers: Readonly<Record<string, SourceLocation | null>>;
   readonly files: Readonly<Record<string, string | undefined>>;
+  /** The names of the parameters of rules, by spec and rule. */
+  readonly parameters?: Readonly<Record<string, readonly string[]>>;
 }
 
 /** The command's arguments (`subject`), a hash of the model (`version`), and any error from loading it. */

@@ -29,13 +29,15 @@ export function pathOfTrace(configuration: Configuration, trace: Trace): Explore
     (execution, index) => isSame(effectOf(traceStep(execution, index, undefined)), effects[index]),
   );
   if ('obstacle' in executions || executions[0] === undefined) return undefined;
+  const [choices, { length }] = [choicesOf(executions[0]), trace.steps];
   return {
     ...selectionOf(configuration),
     start,
-    choices: choicesOf(executions[0]),
-    taken: steps.length,
+    choices: choices.slice(0, length),
+    taken: length,
     shows: trace.property.name,
     loop: trace.loop,
+    otherDraws: trace.otherDraws && choices.slice(length),
   };
 }
 

@@ -14,6 +14,8 @@ export interface ExplorerPath extends Selection {
   readonly shows?: string | undefined;
   /** The number of steps before the cycle, if the execution is infinite. */
   readonly loop?: number | undefined;
+  /** The choices of the trace's `otherDraws`. They are not shown, but confirm the verdict, and are saved with the trace. */
+  readonly otherDraws?: readonly number[] | undefined;
 }
 
 /** A path without steps. */
@@ -40,6 +42,7 @@ export function withChoice(path: ExplorerPath, choice: number): ExplorerPath {
     taken: taken + 1,
     shows: undefined,
     loop: undefined,
+    otherDraws: undefined,
   };
 }
 
@@ -48,7 +51,7 @@ const SETTING = /^([^:]+):(.*)$/s;
 
 /** Encodes a path as a URL fragment: `spec=raft&variant=vote-not-durable&walk=0.3.11`. */
 export function pathToText(path: ExplorerPath): string {
-  const { spec, variant, scope, set = {}, start, choices, taken, shows, loop } = path;
+  const { spec, variant, scope, set = {}, start, choices, taken, shows, loop, otherDraws } = path;
   const fields: readonly (readonly [string, string | number | undefined])[] = [
     ['spec', spec],
     ['variant', variant],
@@ -59,6 +62,7 @@ export function pathToText(path: ExplorerPath): string {
     ['taken', taken === choices.length ? undefined : taken],
     ['shows', shows],
     ['loop', loop],
+    ['draws', otherDraws?.join('.')],
   ];
   const entries = fields.flatMap(([name, value]) =>
     value === undefined ? [] : [[name, String(value)] satisfies [string, string]],
@@ -72,8 +76,11 @@ export function pathFromText(text: string): ExplorerPath {
   const parameter = (name: string) => query.get(name) ?? undefined;
   const number = (name: string) =>
     /^\d+$/.test(parameter(name) ?? '') ? Number(parameter(name)) : undefined;
-  const indices = parameter('walk') ?? '';
-  const choices = /^\d+(\.\d+)*$/.test(indices) ? indices.split('.').map(Number) : [];
+  const indices = (name: string) =>
+    /^\d+(\.\d+)*$/.test(parameter(name) ?? '')
+      ? parameter(name)?.split('.').map(Number)
+      : undefined;
+  const choices = indices('walk') ?? [];
   const set = query.getAll('set').flatMap((setting) => {
     const [, name, value] = SETTING.exec(setting) ?? [];
     return name === undefined || value === undefined ? [] : [[name, value] as const];
@@ -88,5 +95,6 @@ export function pathFromText(text: string): ExplorerPath {
     taken: Math.min(number('taken') ?? choices.length, choices.length),
     shows: parameter('shows'),
     loop: number('loop'),
+    otherDraws: indices('draws'),
   };
 }

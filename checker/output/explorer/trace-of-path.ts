@@ -4,8 +4,9 @@ import {
   NO_PROPERTY,
   type TraceConclusion,
   traceOfExecution,
+  traceOfFirstSteps,
 } from '../../search/trace/build-trace.ts';
-import { confirmLasso } from '../../search/trace/lasso.ts';
+import { confirmSplitLasso } from '../../search/trace/lasso.ts';
 import type { Trace } from '../../search/trace/trace.ts';
 import type { ExplorerPath } from './path.ts';
 import type { ReplayedPath } from './replayed-path.ts';
@@ -15,14 +16,15 @@ import type { StateNode } from './state-node.ts';
  * The trace of the execution that leads to a state. If it violates a property or reaches a witness, the trace names it, preferring the
  * path's own property.
  */
-export function traceOfPath(
-  end: StateNode,
-  { shows, loop }: Pick<ExplorerPath, 'shows' | 'loop'>,
-): Trace {
+export function traceOfPath(end: StateNode, path: Claim): Trace {
   const { configuration, execution } = end;
-  const conclusion = livenessConclusion(end, shows, loop) ?? conclusionAt(end, shows);
-  return traceOfExecution(configuration, execution, conclusion);
+  return (
+    lassoOf(end, path) ?? traceOfExecution(configuration, execution, conclusionAt(end, path.shows))
+  );
 }
+
+/** The members of a path that say what its execution shows. */
+type Claim = Pick<ExplorerPath, 'shows' | 'loop' | 'otherDraws'>;
 
 /** The trace of the steps taken, for a file. It names a property only if it violates or witnesses one. */
 export function traceToSave({ spec: { file }, nodes }: ReplayedPath, path: ExplorerPath): Trace {
@@ -37,17 +39,20 @@ export function traceToSave({ spec: { file }, nodes }: ReplayedPath, path: Explo
   };
 }
 
-/** The liveness property that the execution violates if its last steps repeat forever; undefined if there is none. */
-function livenessConclusion(
-  { configuration, execution }: StateNode,
-  propertyName: string | undefined,
-  loop: number | undefined,
-): TraceConclusion | undefined {
-  const property = configuration.properties.find(({ name }) => name === propertyName);
-  if (property === undefined || loop === undefined) return undefined;
-  const lasso = confirmLasso(configuration, property, execution, loop);
+/** The trace in which the last steps repeat forever; undefined unless that violates the path's liveness property. */
+function lassoOf(end: StateNode, { shows, loop, otherDraws = [] }: Claim): Trace | undefined {
+  const { configuration } = end;
+  const property = configuration.properties.find(({ name }) => name === shows);
+  const closed = otherDraws.reduce<StateNode | undefined>(
+    (node, choice) => node?.after(choice),
+    end,
+  );
+  if (property === undefined || loop === undefined || closed === undefined) return undefined;
+  const { length } = end.execution.steps;
+  const lasso = confirmSplitLasso(configuration, property, closed.execution, loop, length);
   if (typeof lasso === 'string') return undefined;
-  return { name: property.name, kind: property.kind, loop, ...lasso };
+  const conclusion = { name: property.name, kind: property.kind, loop, ...lasso };
+  return traceOfFirstSteps(configuration, closed.execution, conclusion, length);
 }
 
 /**

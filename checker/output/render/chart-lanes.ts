@@ -3,20 +3,16 @@
  */
 
 import { formatAbbreviated } from '../../language/values/abbreviate.ts';
-import type { Json } from '../../language/values/canonical.ts';
 import { decodeJson, HIDDEN_FIELD } from '../../language/values/json.ts';
 import type { StateJson } from '../../search/semantics/transition.ts';
 import { actorFields, actorsOf, sharedFields } from '../../search/trace/actors.ts';
-import {
-  type DisplayStep,
-  describeUndelivered,
-  lanesOf,
-} from '../../search/trace/display-steps.ts';
+import { type DisplayStep, lanesOf } from '../../search/trace/display-steps.ts';
 import { describeInitialState } from '../../search/trace/initial-state.ts';
 import { isLost, messageLifetimes, missingMessages } from '../../search/trace/message-lifetimes.ts';
 import { reasonTokens } from '../../search/trace/phrases.ts';
 import { decodeProcess, describeTimers } from '../../search/trace/process-json.ts';
 import { isShown } from '../../search/trace/shared-reads.ts';
+import { describeSends, textsOf } from '../../search/trace/step-lines.ts';
 import type { Trace } from '../../search/trace/trace.ts';
 import { CHANGE, LANE_NAME, NOTE } from './chart-style.ts';
 import { type Paragraph, paragraph, widthOf } from './text.ts';
@@ -96,9 +92,9 @@ function initialStateText(
       return variations.map(({ text }) => paragraph(`begins with ${text}`, CHANGE, width));
     const sends = messageLifetimes(trace).filter(({ start, from }) => start === 0 && from === lane);
     return [
-      ...processStateText(trace.initial[lane], Math.max(usedWidth, 0.7 * width)),
+      ...processStateText(trace, lane, Math.max(usedWidth, 0.7 * width)),
       ...variations.map(() => paragraph(SEVERAL_INITIAL, NOTE, width)),
-      ...describeUndelivered(sends).map((line) => paragraph(line, NOTE, width)),
+      ...textsOf(describeSends(sends), 'send', 'rest').map((line) => paragraph(line, NOTE, width)),
     ];
   }
   const { initial, starts: varyingFields } = trace;
@@ -147,8 +143,12 @@ export function finalStates(
 const SEVERAL_INITIAL = 'one of several initial states';
 
 /** The initial state of a process, with as many fields on a line as fit. */
-function processStateText(json: Json | undefined, width: number): readonly Paragraph[] {
-  const { local, timers } = decodeProcess(json);
+function processStateText(
+  { initial, initialDraws }: Trace,
+  process: string,
+  width: number,
+): readonly Paragraph[] {
+  const { local, timers } = decodeProcess(initial[process]);
   const shape = decodeJson(local);
   const entries =
     shape.kind === 'record'
@@ -157,7 +157,7 @@ function processStateText(json: Json | undefined, width: number): readonly Parag
         )
       : [formatAbbreviated(local, 90)];
   const lines: string[] = [];
-  for (const entry of [...entries, ...describeTimers(timers)]) {
+  for (const entry of [...entries, ...describeTimers(timers, initialDraws?.[process])]) {
     const fits = lines.length > 0 && widthOf(`${lines.at(-1)}, ${entry}`, CHANGE) <= width;
     lines.push(fits ? `${lines.pop()}, ${entry}` : entry);
   }

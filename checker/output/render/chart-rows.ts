@@ -1,7 +1,7 @@
 /** Builds and measures the rows of a message sequence chart, one for each step, so that the layout can position them. */
 
 import type { DisplayStep } from '../../search/trace/display-steps.ts';
-import { describeReads } from '../../search/trace/shared-reads.ts';
+import { linesOf, textsOf } from '../../search/trace/step-lines.ts';
 import { abstractStyle, CHANGE, READ, SHARED, stepStyle, TITLE } from './chart-style.ts';
 import { type BoxStyle, INSET, outerHeight } from './diagram.ts';
 import {
@@ -70,10 +70,10 @@ export function buildStepRow(step: DisplayStep, lane: number, chart: Chart): Cha
   // A certificate lists whole messages, which a narrow box would break into many lines.
   const width = chart.widths.box * (step.isCertificate ? 1.5 : 1);
   const cells = buildCells(step, lane, chart.lanes, width);
-  const { number, sends } = step;
+  const { number } = step;
   const { arrows, widths, colourOf } = chart;
   const received = arrows.find((arrow) => arrow.toStep === number && !endsInGutter(arrow));
-  const incoming = received && buildIncoming(received, sends, widths.arrow, colourOf);
+  const incoming = received && buildIncoming(received, step, widths.arrow, colourOf);
   const incomingY = Math.max(MIN_ARROW_Y, 4 + heightOf(incoming?.text.above ?? []));
   const outgoing = placeOutgoing(
     arrows.filter(({ fromStep, fromMarker }) => fromStep === number && !fromMarker),
@@ -96,9 +96,8 @@ function buildCells(step: DisplayStep, lane: number, last: number, width: number
   const cells: Cell[] = [];
   if (!isMarker && !isNoOp)
     cells.push({ name: 'step', lane, text: stepText(step, width), style: stepStyle(transition) });
-  const read =
-    reads === undefined || shared.length > 0 ? describeReads(step.sharedReads) : [`read ${reads}`];
-  const accesses = changes([...read, ...shared]);
+  const lines = textsOf(linesOf(step), 'read', 'shared');
+  const accesses = changes(lines.length === 0 && reads !== undefined ? [`read ${reads}`] : lines);
   // A step without an actor is itself in the lane of the shared fields.
   if (accesses.length > 0 && lane > 0)
     cells.push({
@@ -116,11 +115,11 @@ function buildCells(step: DisplayStep, lane: number, last: number, width: number
 
 function buildIncoming(
   arrow: Arrow,
-  sends: DisplayStep['sends'],
+  step: DisplayStep,
   width: number,
   colourOf: (kind: string) => string,
 ): IncomingArrow {
-  const text = arrowText(arrow, sends, colourOf(arrow.lifetime.message.kind), width);
+  const text = arrowText(arrow, step, colourOf(arrow.lifetime.message.kind), width);
   return { arrow, text, width: widthOfAll([...text.above, ...text.below]), side: sideIn(arrow) };
 }
 

@@ -6,6 +6,7 @@
 import { filterEntries, sumOf } from '../../language/collections.ts';
 import type { StoryboardPart } from '../../language/spec/storyboard.ts';
 import { type DisplayStep, displayStepsOf } from '../../search/trace/display-steps.ts';
+import { describeFrames } from '../../search/trace/key-steps.ts';
 import { describeReads } from '../../search/trace/shared-reads.ts';
 import type { StoryboardFrame, Trace } from '../../search/trace/trace.ts';
 import {
@@ -22,6 +23,7 @@ import {
   FRAMED_CELL,
   markedStyle,
   PROCESS_NAME,
+  SMALL,
   SUBHEADING,
   TICK,
 } from './chart-style.ts';
@@ -48,7 +50,7 @@ const MAX_COLUMNS = 4;
 const MAX_GRID_WIDTH = 1050;
 
 /**
- * Draws the frames in a grid as wide as the chart, or as two frames need if they fit on a screen. Empty for a trace without frames.
+ * Draws the frames in a grid as wide as the chart, or as two frames need if they fit on a screen.
  * @param maxScale the maximum magnification of the text
  */
 export function drawStoryboard(
@@ -101,7 +103,15 @@ export function drawStoryboard(
     }
     bottom += height + GAP;
   }
-  return { boxes, lines: [], right: columns * (frameWidth + GAP) - GAP, bottom };
+  const right = columns * (frameWidth + GAP) - GAP;
+  const rule = [paragraph(describeFrames(trace), scaleFont(SMALL, scale), right - 2 * PADDING)];
+  const rect = { left: 0, top: bottom - GAP / 2, width: right, height: heightOf(rule) };
+  return {
+    boxes: [...boxes, boxAt('rule', rect, rule)],
+    lines: [],
+    right,
+    bottom: bottom + rect.height,
+  };
 }
 
 /** The frames without the processes that are empty in all of them. */

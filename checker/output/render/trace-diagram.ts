@@ -64,6 +64,7 @@ export function traceToDiagram(original: Trace): Diagram {
     !hasFrames &&
     trace.frames?.length !== 0 &&
     !trace.primaryKeys &&
+    !trace.otherDraws &&
     trace.steps.length > FEW_STEPS &&
     top + chart.bottom > SCREEN.height;
   const width = hasTable || isTableOnly ? SCREEN.width : chartWidth;

@@ -2,6 +2,7 @@
 
 import { filterEntries } from '../../language/collections.ts';
 import type { Json } from '../../language/values/canonical.ts';
+import { typeOf } from '../../language/values/describe-changes.ts';
 import { formatJson } from '../../language/values/format.ts';
 import {
   decodeJson,
@@ -25,17 +26,19 @@ export interface Actors {
   readonly names: readonly string[];
   /** The fields that have an entry for each actor; the others are shared. */
   readonly fields: ReadonlySet<string>;
+  /** The actors whose local state is a single record, of one class throughout the trace. */
+  readonly records: ReadonlySet<string>;
 }
 
-const NO_ACTORS: Actors = { names: [], fields: new Set() };
+const NO_ACTORS: Actors = { names: [], fields: new Set(), records: new Set() };
 
 /** The actors of a state-machine model; none for a protocol. */
 export function actorsOf({ processes, initial, steps }: Trace): Actors {
   if (processes.length > 0) return NO_ACTORS;
-  const keys = Object.keys(initial).map((field) => {
-    const states = [initial, ...steps.map(({ changed }) => changed)];
-    return { field, owners: keysOf(states.map((state) => state[field] ?? null)) };
-  });
+  const changes = [initial, ...steps.map(({ changed }) => changed)];
+  const valuesOf = (field: string) =>
+    changes.map((state) => state[field]).filter((json) => json !== undefined);
+  const keys = Object.keys(initial).map((field) => ({ field, owners: keysOf(valuesOf(field)) }));
   const isActor = (json: Json) =>
     isId(json) ||
     keys.some(({ owners }) => owners.has(nameOf(json))) ||
@@ -48,18 +51,29 @@ export function actorsOf({ processes, initial, steps }: Trace): Actors {
   const names = new Set([...activeNames, ...perActor.flatMap(({ owners }) => [...owners])]);
   if (names.size > MAX_LANES) return NO_ACTORS;
   const fields = new Set(perActor.map(({ field }) => field));
-  return { names: [...names].sort(compareNaturally), fields };
+  const records = [...names].filter((name) =>
+    isOneRecord(changes.flatMap((state) => entriesOfActor(state, name, fields))),
+  );
+  return { names: [...names].sort(compareNaturally), fields, records: new Set(records) };
 }
 
 /**
- * The keys of a field's values throughout a trace, where null means unchanged. A collection that gains or loses keys has none, so that its
- * changes are shown with their keys.
+ * The keys of a field's values throughout a trace. A collection that changes its keys, their order or its type has none, so that its changes
+ * are shown as a whole.
  */
 function keysOf(jsons: readonly Json[]): ReadonlySet<string> {
-  const all = jsons.flatMap((json) => (json === null ? [] : [[...entriesByName(json).keys()]]));
-  const keys = new Set(all.flat());
-  return all.every(({ length }) => length === keys.size) ? keys : new Set();
+  const layouts = jsons.map((json) => {
+    const [type, keys] = [typeOf(json), [...entriesByName(json).keys()]];
+    return JSON.stringify([type, type === 'OrderedMap' ? keys : keys.sort()]);
+  });
+  return new Set(new Set(layouts).size === 1 ? entriesByName(jsons[0]!).keys() : []);
 }
+
+type Entry = readonly [field: string, value: Json];
+
+const isOneRecord = (entries: readonly Entry[]): boolean =>
+  entries.every(([, json]) => decodeJson(json).kind === 'record') &&
+  new Set(entries.map(([field, json]) => `${field} ${typeOf(json)}`)).size === 1;
 
 /** The actor that takes a step; undefined if none does. */
 export const actorIn = (transition: Transition, { names }: Actors): string | undefined =>
@@ -67,17 +81,25 @@ export const actorIn = (transition: Transition, { names }: Actors): string | und
     .map(nameOf)
     .find((name) => names.includes(name));
 
-/** The local state of an actor. If that is a single object, returns the object's fields. */
-export function actorFields(state: StateJson, actor: string, { fields }: Actors): JsonObject {
+/** The local state of an actor. If that is a single record, returns the record's fields. */
+export function actorFields(state: StateJson, actor: string, actors: Actors): JsonObject {
+  const entries = entriesOfActor(state, actor, actors.fields);
+  const shape = actors.records.has(actor) ? decodeJson(entries[0]?.[1] ?? null) : undefined;
+  return shape?.kind === 'record' ? shape.fields : Object.fromEntries(entries);
+}
+
+/** An actor's entries in some fields, and the field that is named after it. */
+function entriesOfActor(
+  state: StateJson,
+  actor: string,
+  fields: Actors['fields'],
+): readonly Entry[] {
   const entries = [...fields].flatMap((field) => {
     const value = entriesByName(state[field] ?? null).get(actor);
     return value === undefined ? [] : [[field, value] as const];
   });
   const whole = state[actor];
-  if (whole !== undefined) entries.push([actor, whole]);
-  const isSingle = fields.size + (whole === undefined ? 0 : 1) === 1;
-  const shape = isSingle && entries[0] !== undefined ? decodeJson(entries[0][1]) : undefined;
-  return shape?.kind === 'record' ? shape.fields : Object.fromEntries(entries);
+  return whole === undefined ? entries : [...entries, [actor, whole]];
 }
 
 /** The fields of a state that belong to no actor. */

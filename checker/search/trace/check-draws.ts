@@ -51,7 +51,7 @@ export const explainBadLuck = (
     : '';
 
 /** Counts each family of rising numbers from 0, and gives one width to all gaps that exceed its spread, which only a folded loop has. */
-function normalise(configuration: Configuration, state: ModelState): ModelState {
+export function normalise(configuration: Configuration, state: ModelState): ModelState {
   const changes = spreadsOf(configuration).map(({ family, limit }) => {
     const from = risingNumbers(state, family);
     const to: number[] = [];

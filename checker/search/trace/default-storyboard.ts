@@ -8,6 +8,7 @@ import { isFault } from '../semantics/configured-system.ts';
 import type { StateJson } from '../semantics/transition.ts';
 import { actorFields, actorsOf, sharedFields } from './actors.ts';
 import { type DisplayStep, lanesOf } from './display-steps.ts';
+import { causeCaveat } from './key-steps.ts';
 import { type MessageLifetime, missingMessages } from './message-lifetimes.ts';
 import { decodeProcess } from './process-json.ts';
 import { isShown } from './shared-reads.ts';
@@ -180,6 +181,10 @@ function runtimeFields(json: Json | undefined): JsonObject {
     '(clock)': clock,
   };
 }
+
+/** The rule of `stepsByImportance`, for every view that selects steps by it. */
+export const describeImportance = (trace: Trace): string =>
+  `Key steps are the last changes to what the property reads, then faults, broken rules and stale reads, then the steps that led to these.${causeCaveat(trace)}`;
 
 /**
  * The steps that have an effect, the most important first: the last step, the step that makes the property false, and the last

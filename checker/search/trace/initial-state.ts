@@ -3,10 +3,13 @@
 import { getOrCreate } from '../../language/collections.ts';
 import type { Configuration } from '../../language/spec/configuration.ts';
 import { formatAbbreviated } from '../../language/values/abbreviate.ts';
+import { areEqualJson, canonicalJson } from '../../language/values/canonical.ts';
 import { canonicalKey } from '../../language/values/canonical-key.ts';
 import { varyingFields } from '../../language/values/describe-changes.ts';
+import { initialStepsOfProcess } from '../semantics/process-step.ts';
 import type { ModelState, TransitionSystem } from '../semantics/transition-system.ts';
 import { formatMessage } from '../semantics/transition-text.ts';
+import type { ModelExecution } from './execution.ts';
 import { messageLifetimes } from './message-lifetimes.ts';
 import { decodeProcess, describeTimers } from './process-json.ts';
 import type { Trace } from './trace.ts';
@@ -41,6 +44,26 @@ function contrastingStates(states: readonly ModelState[]): readonly ModelState[]
   return [first, ...others];
 }
 
+/** The random durations with which the processes of an execution start, as a part of its trace. */
+export function initialDrawsOf(
+  { model }: Configuration,
+  { system, start }: ModelExecution,
+): Pick<Trace, 'initialDraws'> {
+  if (model.kind !== 'protocol') return {};
+  const state = system.jsonOf(start);
+  const draws = model.processes.flatMap(({ id }, index) => {
+    const { local, timers } = decodeProcess(state[String(id)]);
+    const isDrawn = ([timer, [from, to]]: [string, readonly [number, number]]) =>
+      from <= Number(timers[timer]) && Number(timers[timer]) <= to;
+    const step = initialStepsOfProcess(model, index).find(
+      ({ next, ranges }) =>
+        ranges && Object.entries(ranges).every(isDrawn) && areEqualJson(canonicalJson(next), local),
+    );
+    return step?.ranges ? [[String(id), step.ranges] as const] : [];
+  });
+  return draws.length === 0 ? {} : { initialDraws: Object.fromEntries(draws) };
+}
+
 /** The values that distinguish one initial state from the others, for one process or for the whole system. */
 interface InitialStateNote {
   readonly process: string | undefined;
@@ -67,7 +90,10 @@ export function describeInitialState(trace: Trace): readonly InitialStateNote[] 
         const { local, timers } = decodeProcess(initial[process]);
         return {
           process,
-          text: [formatAbbreviated(local, MAX_VALUE_LENGTH), ...describeTimers(timers)].join(', '),
+          text: [
+            formatAbbreviated(local, MAX_VALUE_LENGTH),
+            ...describeTimers(timers, trace.initialDraws?.[process]),
+          ].join(', '),
         };
       }),
   ];

@@ -1,5 +1,7 @@
 /** Chooses the steps of a long trace that get a frame in its storyboard, the summary that precedes the full trace. */
 
+import type { Trace } from './trace.ts';
+
 /** Traces of up to this many steps need no storyboard. */
 const MAX_SHORT_STEPS = 8;
 
@@ -11,6 +13,14 @@ interface Candidate {
   readonly isMilestone: boolean;
   readonly hasWrongResult: boolean;
 }
+
+/** No rule for key steps can find a step whose fault is that it does too little. */
+export const causeCaveat = ({ property }: Trace): string =>
+  property.shows === 'violation' ? ' The cause may be another step.' : '';
+
+/** The rule of `selectKeySteps`, for every view that shows the frames. */
+export const describeFrames = (trace: Trace): string =>
+  `Key steps are the last step, broken rules and the latest milestones of the spec.${causeCaveat(trace)}`;
 
 /**
  * Selects steps by priority: the last step, the one that makes the property false and the first at which a variant's rule returns a wrong

@@ -1,5 +1,7 @@
 /** Decodes the JSON of a process in a trace (see `StateJson`), and describes its timers and clock for display. */
 
+import { ownValue } from '../../language/collections.ts';
+import type { TickRanges } from '../../language/model/effects.ts';
 import type { Json } from '../../language/values/canonical.ts';
 import { isObject, type JsonObject } from '../../language/values/json.ts';
 import type { Transition } from '../semantics/transition.ts';
@@ -33,23 +35,26 @@ export function decodeProcess(json: Json = null): ProcessJson {
 /**
  * Describes the changes of a process's timers: `timer lease: 3 ticks`, `timer lease stops`. For a tick, including one that delays
  * messages (`late`), only timers that become due are listed.
+ * @param ranges those of the durations that the step has drawn
  */
 export function timerChanges(
   before: ProcessJson,
   after: ProcessJson,
   transition: Transition,
+  ranges: TickRanges = {},
 ): readonly string[] {
   const names = Object.keys({ ...before.timers, ...after.timers });
   const firedTimer = transition.kind === 'timer' ? transition.timer : undefined;
+  const isTick = transition.kind === 'tick' || transition.kind === 'late';
   const lines = names.flatMap((name) => {
-    const [old, now] = [before.timers[name], after.timers[name]];
-    // A timer always stops before it is handled, so this needs no line.
-    if (old === now || (now === undefined && name === firedTimer)) return [];
+    // A timer always stops before it is handled, so that needs no line.
+    const [old, now] = [name === firedTimer ? undefined : before.timers[name], after.timers[name]];
+    if (Object.hasOwn(ranges, name)) return describeTimer(name, now ?? null, ranges);
+    if (old === now) return [];
     if (now === undefined) return [`timer ${name} stops`];
     if (now === 0) return [`timer ${name} is due`];
-    if (transition.kind === 'tick' || transition.kind === 'late') return [];
-    const isStarted = old === undefined || name === firedTimer;
-    return [isStarted ? `timer ${name}: ${formatTicks(now)}` : `timer ${name} ${old} → ${now}`];
+    if (isTick) return [];
+    return old === undefined ? describeTimer(name, now, {}) : `timer ${name} ${old} → ${now}`;
   });
   const clock = [
     ...(before.skew === after.skew ? [] : [`clock ahead ${before.skew} → ${after.skew}`]),
@@ -59,7 +64,14 @@ export function timerChanges(
 }
 
 /** The running timers: `timer lease: 3 ticks`. */
-export const describeTimers = (timers: JsonObject): readonly string[] =>
-  Object.entries(timers).map(([name, ticks]) => `timer ${name}: ${formatTicks(ticks)}`);
+export const describeTimers = (timers: JsonObject, ranges: TickRanges = {}): readonly string[] =>
+  Object.entries(timers).map(([name, ticks]) => describeTimer(name, ticks, ranges));
+
+/** A timer with the range of its duration, if that is random: `timer backoff: 1 tick, drawn from 1 to 3`. */
+function describeTimer(name: string, ticks: Json, ranges: TickRanges): string {
+  const range = ownValue(ranges, name);
+  if (range === undefined) return `timer ${name}: ${formatTicks(ticks)}`;
+  return `timer ${name}${ticks === 0 ? ' is due' : ''}: ${formatTicks(ticks)}, drawn from ${range.join(' to ')}`;
+}
 
 const formatTicks = (count: Json): string => `${count} ${count === 1 ? 'tick' : 'ticks'}`;

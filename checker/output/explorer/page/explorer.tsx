@@ -6,6 +6,7 @@ import { thrownMessage } from '../../../language/errors.ts';
 import type { Spec } from '../../../language/spec/spec.ts';
 import { isWitness } from '../../../search/semantics/evaluate-predicate.ts';
 import { displayStepsOf } from '../../../search/trace/display-steps.ts';
+import { describeFrames } from '../../../search/trace/key-steps.ts';
 import { describeEnding, describeFairness, reasonSummary } from '../../../search/trace/phrases.ts';
 import { blockedToText } from '../../render/blocked-text.ts';
 import { describeVariant, numberingNote, verdictLine } from '../../render/heading.ts';
@@ -85,8 +86,8 @@ function Panes(props: PanesProps): JSX.Element {
   const { nodes, problem, path, navigate, data, notify } = props;
   const end = nodes[nodes.length - 1]!;
   const node = nodes[path.taken] ?? end;
-  const { shows, loop } = path;
-  const trace = useMemo(() => traceOfPath(end, { shows, loop }), [end, shows, loop]);
+  const { shows, loop, otherDraws } = path;
+  const trace = useMemo(() => traceOfPath(end, path), [end, shows, loop, otherDraws?.join()]);
   useKeys(path, node, navigate);
   useEffect(() => {
     for (const element of document.querySelectorAll('[aria-current=true]'))
@@ -176,6 +177,7 @@ function Milestones({ trace, path, navigate }: PaneProps): JSX.Element {
           {frameHeading(frame, steps[frame.step - 1]!)}
         </button>
       ))}
+      {Boolean(trace.frames?.length) && <small>{describeFrames(trace)}</small>}
     </nav>
   );
 }

@@ -3,6 +3,7 @@
 import { type ComponentChildren, options, render } from 'preact';
 import { exportedSpecs } from '../../../language/spec/exported-specs.ts';
 import { escapeInvisibleInLines } from '../../../language/values/escape.ts';
+import { supplyParameterNames } from '../../../search/trace/causes/overrides.ts';
 import type { PageData } from '../page-data.ts';
 import { PathReplayer } from '../replayed-path.ts';
 import { Explorer } from './explorer.tsx';
@@ -25,6 +26,9 @@ export function open(modules: Readonly<Record<string, object>>): void {
   const data: PageData = JSON.parse(
     document.querySelector('script[type="application/json"]')?.textContent ?? '',
   );
+  for (const { name: spec, model } of specs)
+    for (const [name, rule] of Object.entries(model.rules))
+      supplyParameterNames(rule, data.sources.parameters?.[`${spec} ${name}`] ?? []);
   const main = document.querySelector('main');
   if (main === null) return;
   main.replaceChildren();

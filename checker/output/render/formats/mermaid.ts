@@ -2,14 +2,10 @@ import { escapeInvisible } from '../../../language/values/escape.ts';
 import { attemptedStep } from '../../../search/semantics/transition.ts';
 import { briefDescriptionOf, formatMessage } from '../../../search/semantics/transition-text.ts';
 import { withThrowingStep } from '../../../search/trace/causes/throwing-step.ts';
-import {
-  type DisplayStep,
-  displayStepsOf,
-  effectsOf,
-  lanesOf,
-} from '../../../search/trace/display-steps.ts';
+import { type DisplayStep, displayStepsOf, lanesOf } from '../../../search/trace/display-steps.ts';
 import { describeInitialState } from '../../../search/trace/initial-state.ts';
 import { describeEnding, reasonSummary } from '../../../search/trace/phrases.ts';
+import { briefLinesOf } from '../../../search/trace/step-lines.ts';
 import type { Trace } from '../../../search/trace/trace.ts';
 import { storyOf } from '../adversary-story.ts';
 import { headline, verdictLine } from '../heading.ts';
@@ -69,7 +65,7 @@ function stepLines(
 ): readonly string[] {
   const { number, transition, lane } = step;
   const actor = participant(lane);
-  const effects = effectsOf(step);
+  const effects = briefLinesOf(step).map(({ text }) => text);
   const attempted = attemptedStep(transition);
   if (!('message' in attempted))
     return [note(actor, [`${number}. ${briefDescriptionOf(transition)}`, ...effects])];

@@ -1,11 +1,8 @@
 import { mergeWith } from 'immutable';
 import { escapeInvisible } from '../../../language/values/escape.ts';
 import { describeEvent } from '../../../search/semantics/transition-text.ts';
-import {
-  type DisplayStep,
-  displayStepsOf,
-  effectsOf,
-} from '../../../search/trace/display-steps.ts';
+import { type DisplayStep, displayStepsOf } from '../../../search/trace/display-steps.ts';
+import { briefLinesOf } from '../../../search/trace/step-lines.ts';
 import type { Trace } from '../../../search/trace/trace.ts';
 
 /** The regular expression by which ShiViz reads an event: its text, its host and its vector clock. */
@@ -49,7 +46,9 @@ const mergeClocks = (a: Clock, b: Clock): Clock =>
 /** A step on one line. */
 function eventLine(step: DisplayStep): string {
   const { number, transition } = step;
-  const effects = effectsOf(step).join(', ');
+  const effects = briefLinesOf(step)
+    .map(({ text }) => text)
+    .join(', ');
   return escapeInvisible(
     `${number}. ${describeEvent(transition)}${effects === '' ? '' : `: ${effects}`}`,
   );

@@ -1,10 +1,12 @@
 /** Describes the calls of rules in which a variant differs from the original model. */
 
+import { range } from '../../../language/collections.ts';
 import type { OverriddenCall } from '../../../language/model/rules.ts';
 import { jsonOfAnything, stringifyJson } from '../../../language/values/canonical.ts';
 import { formatJson } from '../../../language/values/format.ts';
 import { decodeJson } from '../../../language/values/json.ts';
 import { uniqueBy } from '../../../language/values/sort-by-key.ts';
+import { unwrapFunction } from '../../../language/values/wrappers.ts';
 import { probesOfModules } from '../../probes/instrumentation.ts';
 import type { OverrideJson } from '../trace.ts';
 
@@ -16,10 +18,8 @@ export function overrideJsons(all: readonly OverriddenCall[]): readonly Override
       argumentJsons.length > 0 &&
       input.every((argument) => argument !== undefined) &&
       argumentJsons.every((json) => decodeJson(json).kind === 'scalar');
-    // A function begins with its probe.
-    const id = Number(/\$holdsRan\((\d+)/.exec(String(original))?.[1]);
-    const probe = probesOfModules([id]).find((candidate) => candidate.id === id);
-    const texts = argumentJsons.map((json, at) => [probe?.parameter(at) ?? [], formatJson(json)]);
+    const names = original ? parameterNamesOf(original, input.length) : [];
+    const texts = argumentJsons.map((json, at) => [names[at] || [], formatJson(json)]);
     return {
       rule: isShort ? `${rule}(${texts.map((text) => text.flat().join(': ')).join(', ')})` : rule,
       answer: jsonOfAnything(result),
@@ -27,4 +27,18 @@ export function overrideJsons(all: readonly OverriddenCall[]): readonly Override
     };
   });
   return uniqueBy(jsons, (json) => stringifyJson(json));
+}
+
+const SUPPLIED_NAMES = new WeakMap<object, readonly string[]>();
+
+/** Supplies the names of a rule's parameters in the explorer's browser, which has no probes. */
+export const supplyParameterNames = (rule: object, names: readonly string[]): void =>
+  void SUPPLIED_NAMES.set(unwrapFunction(rule), names);
+
+/** The names of the first parameters of a rule. An unknown one is empty. */
+export function parameterNamesOf(rule: object, count: number): readonly string[] {
+  // A function begins with its probe.
+  const id = Number(/\$holdsRan\((\d+)/.exec(String(rule))?.[1]);
+  const probe = probesOfModules([id]).find((candidate) => candidate.id === id);
+  return SUPPLIED_NAMES.get(rule) ?? range(0, count).map((at) => probe?.parameter(at) ?? '');
 }

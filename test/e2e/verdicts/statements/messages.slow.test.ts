@@ -62,9 +62,10 @@ function statementsIn(text: string): readonly string[] {
       ? 0
       : (/step (\d+)\)/.exec(block)?.[1] ?? Number(number) - 1);
     if (number === '…') return fact(origin, kind, lane, /\) (.*)/.exec(block)?.[1]);
-    const sends = [...block.matchAll(/(p[io]ng) → ([^:]+): ([^;\n]+)/g)].flatMap(
-      ([, sent, receivers, fate]) =>
-        receivers!.split(', ').map((to) => fact(number, sent, to, fate)),
+    const sends = [
+      ...block.matchAll(/sends (p[io]ng)(?: \{[^}]*\})? to ([\w, -]+) \((?!is ignored)([^)]+)\)/g),
+    ].flatMap(([, sent, receivers, fate]) =>
+      receivers!.split(', ').map((to) => fact(number, sent, to, fate)),
     );
     for (const [, lost, to] of block.matchAll(/loses (p[io]ng).*? to ([\w-]+)/g))
       sends.push(fact('', lost, to, `lost in step ${number}`));

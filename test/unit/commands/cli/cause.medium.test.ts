@@ -110,6 +110,8 @@ test('the report announces a violation once, and repeats the key steps that have
         43  node  add: count 42 → 43; ✗ isEarly(42) returns true instead of false
         44  node  add: count 43 → 44; ✗ isEarly(43) returns true instead of false
         45  node  add: count 44 → 45; ✗ isEarly(44) returns true instead of false
+        Key steps are the last changes to what the property reads, then faults, broken rules and stale
+        reads, then the steps that led to these. The cause may be another step.
 
     "
   `);

@@ -1,10 +1,12 @@
 import fc from 'fast-check';
-import { fromJS, List, Map, OrderedMap, OrderedSet, Record, Set, Stack } from 'immutable';
+import { List, Map, OrderedSet, Record, Set, Stack } from 'immutable';
 import { expect, test } from 'vitest';
 import { processes } from '../../../../checker/index.ts';
 import { canonicalJson, stringifyJson } from '../../../../checker/language/values/canonical.ts';
 import { describeChanges } from '../../../../checker/language/values/describe-changes.ts';
 import { formatJson } from '../../../../checker/language/values/format.ts';
+import { applyChange, editable, isSame } from './apply-changes.ts';
+import { families } from './value-families.ts';
 
 const [one, two, three] = processes('server', 3);
 
@@ -122,57 +124,19 @@ test.each([[Set([1])], [Map({ a: 1 })]])('clearing %s leaves {}', (votes) => {
   expect(changes({ votes }, { votes: votes.clear() })).toBe('votes → {}');
 });
 
-/** A value, and other values of its type that a step might replace it by. */
-interface Family {
-  readonly value: unknown;
-  readonly successors: readonly unknown[];
-}
+const [Pending, Paid] = [Record({ amount: 5 }, 'Pending'), Record({ amount: 5 }, 'Paid')];
 
-const SCALARS = [0, 1, '1', null, 'none', 'absent', 'a rather long piece of text'];
-
-type Entry = [key: string, item: unknown];
-
-const itemsOf = (entries: readonly Entry[]) => entries.map(([, item]) => item);
-
-/** A set cannot contain plain objects or arrays, at any depth. */
-const membersOf = (entries: readonly Entry[]) => fromJS(List(itemsOf(entries)).toJS());
-
-const CONTAINERS: readonly ((entries: readonly Entry[]) => unknown)[] = [
-  itemsOf,
-  (entries) => List(itemsOf(entries)),
-  (entries) => Set(membersOf(entries)),
-  (entries) => OrderedSet(membersOf(entries)),
-  (entries) => Map(entries),
-  (entries) => OrderedMap(entries),
-  (entries) => Object.fromEntries(entries),
-];
-
-/** The same edits at every position, since these are the successors that are easiest to confuse. */
-const editsOf = (entries: readonly Entry[], items: readonly unknown[]): readonly Entry[][] => [
-  entries.toReversed(),
-  ...items.map((item): Entry[] => [...entries, ['new', item]]),
-  ...entries.flatMap(([key], index) => [
-    entries.slice(0, index),
-    entries.toSpliced(index, 1),
-    ...items.flatMap((item) =>
-      [0, 1, 2].map((removed) => entries.toSpliced(index, removed, [removed ? key : 'new', item])),
-    ),
-  ]),
-];
-
-function families(depth: number): fc.Arbitrary<Family> {
-  if (depth === 0)
-    return fc.constantFrom(...SCALARS).map((value) => ({ value, successors: SCALARS }));
-  const pattern = fc.array(fc.nat(1), { maxLength: 6 });
-  const picks = fc.array(fc.nat(), { minLength: 3, maxLength: 3 });
-  return fc
-    .tuple(families(depth - 1), fc.constantFrom(...CONTAINERS), pattern, picks)
-    .map(([{ value, successors }, build, indices, numbers]) => {
-      const items = [value, ...numbers.map((number) => successors[number % successors.length])];
-      const entries = indices.map((index, position): Entry => [`k${position}`, items[index]]);
-      return { value: build(entries), successors: editsOf(entries, items).map(build) };
-    });
-}
+test.each([
+  [Pending(), Paid({ amount: 6 }), 'x.(class) Pending → Paid\nx.amount 5 → 6'],
+  [{ amount: 5 }, Paid(), 'x.(class) none → Paid'],
+  [[Pending()], [Paid()], 'x [{(class) Pending, amount 5}] → [{(class) Paid, amount 5}]'],
+  [Set([Pending()]), Set([Pending(), Paid({ amount: 6 })]), 'x + {(class) Paid, amount 6}'],
+  [[Paid()], [Paid(), Paid()], 'x + {amount 5}'],
+  [Set([1]), OrderedSet([1]), 'x Set → OrderedSet'],
+  [[1], List([1]), 'x array → List'],
+])('a change from %j to %j names the types that it needs', (before, after, text) => {
+  expect(changes({ x: before }, { x: after })).toBe(text);
+});
 
 test.each([
   [1, 100],
@@ -185,6 +149,23 @@ test.each([
       .map((group) => group.map((one) => stringifyJson(canonicalJson(one))).toSet())
       .filter(({ size }) => size > 1);
     expect(ambiguous.toJS()).toEqual({});
+  });
+  fc.assert(property, { numRuns });
+});
+
+test.each([
+  [0, 30],
+  [1, 50],
+  [2, 25],
+  [3, 6],
+])('the changes of a value of depth %i turn it into its successor', (depth, numRuns) => {
+  const property = fc.property(families(depth, true), ({ value, successors }) => {
+    for (const field of successors) {
+      const [before, after] = [canonicalJson({ field: value }), canonicalJson({ field })];
+      const [edited, lines] = [editable(before), describeChanges(before, after)];
+      for (const line of lines) applyChange(edited, line);
+      expect(isSame(edited, editable(after)), lines.join('\n')).toBe(true);
+    }
   });
   fc.assert(property, { numRuns });
 });

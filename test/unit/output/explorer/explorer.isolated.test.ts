@@ -41,6 +41,17 @@ describe.skipIf(chromiumPath === undefined)('in a browser', { timeout: 120_000 }
     expect(faults).toEqual([]);
   });
 
+  test('a broken rule has the names of its parameters, as in the report', async () => {
+    const { page, faults } = await reportOn(
+      browser,
+      'specs/fencing.ts',
+      '--variant',
+      'grants-a-held-lock',
+    );
+    await page.locator('.chart .steps').getByText('mayGrant(holder:').waitFor();
+    expect(faults).toEqual([]);
+  });
+
   test('a string from the model is shown literally, and not parsed as HTML', async () => {
     const { page, faults } = await reportOn(browser, 'test/unit/output/explorer/tags.ts');
     await page.getByText('Violated: nothing is open').waitFor();

@@ -13,7 +13,6 @@ import { PathReplayer } from '../../../../checker/output/explorer/replayed-path.
 import { traceOfPath } from '../../../../checker/output/explorer/trace-of-path.ts';
 import { traceFromJson } from '../../../../checker/output/render/trace-json.ts';
 import { runInMacrotask } from '../../../../checker/search/limits/macrotask.ts';
-import { allStepsOf } from '../../../../checker/search/trace/trace.ts';
 import { allSpecs } from '../../../support/all-specs.ts';
 
 test('a URL preserves the whole path', () => {
@@ -67,7 +66,7 @@ test.each(traces.map((trace) => [trace.spec, trace] as const))(
       const end = replayed.nodes.at(-1)!;
       const { property, initial, loop } = trace;
       expect(traceOfPath(end, walk)).toMatchObject({ property, initial, ...(loop && { loop }) });
-      expect(replayed.nodes).toHaveLength(allStepsOf(trace).length + 1);
+      expect(replayed.nodes).toHaveLength(trace.steps.length + 1);
     }),
 );
 

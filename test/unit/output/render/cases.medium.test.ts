@@ -73,7 +73,9 @@ test('a stale read is a key step, has a row in the storyboard, and a dashed arro
       25  writer-2  put: at 11 → 12; files + {writer-2-11}
       26  writer-2  put: at 12 → 13; files + {writer-2-12}
       27  writer-1  commit: at 13 → 14; total 0 → 1; commits 0 → 1
-      28  writer-2  commit: at 13 → 14; commits 1 → 2; total stays 1"
+      28  writer-2  commit: at 13 → 14; commits 1 → 2; total stays 1
+      Key steps are the last changes to what the property reads, then faults, broken rules and stale
+      reads, then the steps that led to these. The cause may be another step."
   `);
   expect(textIn(trace, 'frame_2_2')).toContain('total is 0 (stale after step');
   expect(textIn(trace, 'shared_2')).toContain('total is 0');
@@ -131,6 +133,8 @@ test('the key steps of a cycle include the crash, and the steps that make the pr
                   timer suspicion: 2 ticks
        9  node-1  timer suspicion fires: peer suspect → dead
       12  node-1  the network loses alive {incarnation 0} from node-2
-      17  node-2  receives ack from node-1: waits true → false"
+      17  node-2  receives ack from node-1: waits true → false
+      Key steps are the last changes to what the property reads, then faults, broken rules and stale
+      reads, then the steps that led to these. The cause may be another step."
   `);
 });

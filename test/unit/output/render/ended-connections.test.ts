@@ -45,9 +45,9 @@ test('a trace shows a close, an overtaken connection, and the reply that it lose
        1  client  first: 0 → 1
        2  client  again: 1 → 2, closes its connection to server
        3  server  is slow to read its old connection to client
-       4  server  receives put {n 2} from client (step 2): + [2]; ok → client: has not arrived
+       4  server  receives put {n 2} from client (step 2): + [2]; sends ok to client (has not arrived)
        5  server  receives put {n 1} from client on an overtaken connection (step 1): + [1]
-                  ok → client: lost on a broken connection
+                  sends ok to client (lost on a broken connection)
 
     Violated: in order
       server [2, 1]

@@ -35,14 +35,14 @@ describe('the drawing of', () => {
 
 test('a message that is never received is named in the step that sends it', () => {
   const steps = exclusion.steps.slice(0, 1);
-  expect(traceToSvg({ ...exclusion, steps })).toContain('acquire → server: has not arrived');
+  expect(traceToSvg({ ...exclusion, steps })).toContain('sends acquire to server (has not');
 });
 
 test('a message that a cycle receives in its next round has an arrow to the end of this one', () => {
   const [acquire, receive] = exclusion.steps;
   const steps = [acquire!, receive!, acquire!];
   const trace = { ...exclusion, steps, loop: 1 };
-  expect(traceToSvg(trace)).toContain('acquire → server: arrives in the');
+  expect(traceToSvg(trace)).toContain('sends acquire to server (arrives');
   const onward = traceToDiagram(trace).lines.find(({ name }) => name === 'message_3_on_1');
   expect(onward).toMatchObject({ arrow: true });
 });
@@ -103,7 +103,7 @@ describe('for random traces', () => {
       fc.property(traces, (trace) => {
         // A frame, or a row of a table, contains the boxes of its values.
         const isInFrame = ({ name }: Box) =>
-          /^(frame_\d+|owners|fields|legend|frames_loop|frames_end)_/.test(name);
+          /^(frame_\d+|owners|fields|legend|rule|frames_loop|frames_end)_/.test(name);
         const boxes = traceToDiagram(trace)
           .boxes.filter((box) => !isInFrame(box))
           .map(tight);

@@ -42,7 +42,7 @@ test('a trace of a protocol', () => {
        1  client-1  ask: at idle → waiting
        2  server    the network duplicates acquire from client-1
        3  server    receives acquire from client-1 (step 1): queue + [client-1], token 0 → 1
-                    granted → client-1: has not arrived
+                    sends granted {token 1} to client-1 (has not arrived)
        4  server    crashes: queue → []
        5  server    is down and misses acquire from client-1 (copy, step 2)
        6  client-2  ask: at idle → waiting
@@ -88,13 +88,20 @@ test('a counterexample of up to 25 steps fits on a screen of 100 columns and 50 
     const lines = wrapLines(traceToText(trace));
     return lines.length + ABOVE > 50 || lines.some(({ length }) => length > WIDTH);
   });
-  // The exceptions need further rows to show all their reads and writes. Their key steps are repeated below the verdict.
+  // The exceptions need further rows to show all their reads, writes and messages. Their key steps are repeated below the verdict.
   expect(tooLarge.map(({ spec, variant }) => `${spec} ${variant}`)).toEqual([
+    'multi-paxos fills-what-is-no-gap',
+    'multi-paxos forgets-its-ballot',
     'object-store-log trusts-its-fence',
     'paxos proposal-written-before-the-promise',
     'paxos-refines-consensus ignores-the-accepted-value',
+    'quorum-linearizable does-not-write-back',
     'raft no-previous-entry-check',
     'raft-one-server counts-who-is-no-member',
+    'raft-progress split-votes',
+    'raft-random-timeouts as-short-as-a-heartbeat',
+    'raft-snapshots installs-a-stale-snapshot',
+    'viewstamped as-in-the-paper',
   ]);
   expect(traces.length).toBeGreaterThan(100);
 });

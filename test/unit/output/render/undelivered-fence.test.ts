@@ -28,7 +28,7 @@ test('the terminal names the fence that never arrives', () => {
        4  bookie-2   receives fence from recoverer (in flight from the start): isFenced false → true
        5  recoverer  receives fenced from bookie-1 (step 1): replies + {bookie-1}
        6  recoverer  receives fenced from bookie-2 (step 4): phase fencing → reading, replies → {}
-       7  bookie-1   receives read from recoverer
+       7  bookie-1   receives read from recoverer: sends missing to recoverer
        8  bookie-3   receives read from recoverer (step 6): ✗ readFences returns false instead of true
        9  bookie-3   receives add from writer (in flight from the start): hasEntry false → true
       10  writer     receives added from bookie-3: acks + {bookie-3}
@@ -51,8 +51,8 @@ test('the storyboard and the chart show it', () => {
   const headers = textsOf(/^lane_/)
     .join()
     .replaceAll(/\s+/g, ' ');
-  expect(headers).toContain('fence → bookie-3: has not arrived');
-  expect(headers).toContain('add → bookie-1: has not arrived');
+  expect(headers).toContain('sends fence to bookie-3 (has not arrived)');
+  expect(headers).toContain('sends add to bookie-1 (has not arrived)');
 });
 
 test('the storyboard has a column for the field that the fence would have changed', () => {

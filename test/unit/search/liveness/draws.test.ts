@@ -32,7 +32,7 @@ test.each<[string, Table, Table, string]>([
 test('a random walk finds a closed loop, and passes the unlucky one before it', async () => {
   const declared = walkSpec([[[1, 2]], [[0]], [[3, 4]], [[2]], [[2]]]);
   const { path } = (await searchSpec(declared, { strategy: 'random' })).properties[0]!;
-  expect([path?.loop, path?.steps.length, path?.otherDraws?.length]).toEqual([1, 3, 2]);
+  expect([path?.loop, path?.steps.length, path?.otherDraws?.length]).toEqual([1, 3, 4]);
 });
 
 test('a detour for strong fairness leads back to the closed loop', async () => {

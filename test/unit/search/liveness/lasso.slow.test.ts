@@ -121,8 +121,8 @@ describe('a saved lasso', () => {
          ⟳  repeats forever:
          1  caller-1  call: idle → waiting
          2  caller-2  call: idle → waiting
-         3  desk      receives call from caller-1 (step 1)
-         4  desk      receives call from caller-2 (step 2)
+         3  desk      receives call from caller-1 (step 1): sends busy to caller-1
+         4  desk      receives call from caller-2 (step 2): sends busy to caller-2
          5  caller-1  receives busy from desk (step 3): waiting → idle
          6  caller-2  receives busy from desk (step 4): waiting → idle
          ⟲  back to the initial state, forever
@@ -139,7 +139,7 @@ describe('a saved lasso', () => {
         This variant sets patient to false instead of true.
 
          1  caller-1  call: idle → waiting
-         2  desk      receives call from caller-1
+         2  desk      receives call from caller-1: sends busy to caller-1
          3  caller-1  receives busy from desk: no effect
          ⟲  may stay in this state forever
 

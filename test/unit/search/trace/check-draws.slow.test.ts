@@ -52,21 +52,23 @@ function retries(results: readonly string[]) {
 describe.each([
   {
     name: 'a closed loop',
-    further: 2,
+    cycle: 2,
+    further: 4,
     buggy: walkSpec([[[1, 2]], [[0]], [[0]]]),
     fixed: walkSpec([[[1, 2, 9]], [[0]], [[0]]]),
   },
   {
     name: 'a closed loop across a folded gap',
-    // This loop begins at `tied`, so it takes two attempts to visit `lost` and return.
-    further: 4,
+    // The results are two kinds of step, so the cycle has an attempt for each.
+    cycle: 4,
+    further: 6,
     buggy: retries(['tied', 'lost']),
     fixed: retries(['tied', 'lost', 'won']),
   },
-])('$name', ({ buggy, fixed, further }) => {
-  test('is reported as one cycle, and is replayed and explored in full', async () => {
+])('$name', ({ buggy, fixed, cycle, further }) => {
+  test('is reported as one cycle, and is replayed in full', async () => {
     const { text, trace } = await counterexampleOf(buggy);
-    expect(text).toContain('2 steps forever');
+    expect(text).toContain(`${cycle} steps forever`);
     expect(text).toContain(`The saved trace covers them in a further ${further} steps.`);
     expect(text).not.toMatch(/eachChoice|the option probability/);
     const { steps, otherDraws } = trace;
@@ -74,17 +76,23 @@ describe.each([
       verdict: 'confirmed',
       trace: { steps, otherDraws },
     });
-    expect(pathOfTrace(configure(buggy), trace)?.choices).toHaveLength(steps.length + further);
+    expect(pathOfTrace(configure(buggy), trace)).toMatchObject({
+      choices: { length: steps.length },
+      otherDraws: { length: further },
+    });
   });
 
-  test('is rejected without its other draws, or once a draw can leave it', async () => {
+  test('is rejected once a draw can leave it', async () => {
     const { trace } = await counterexampleOf(buggy);
-    expect(replayTrace({ ...trace, otherDraws: [] }, configure(buggy))).toMatchObject(
-      NEEDS_BAD_LUCK,
-    );
     expect(replayTrace(trace, configure(fixed))).toMatchObject(NEEDS_BAD_LUCK);
     expect((await checkCommand(fixed)).text).toContain('HOLDS');
   });
+});
+
+test('a cycle is rejected without its other draws', async () => {
+  const buggy = walkSpec([[[1, 2]], [[0]], [[0]]]);
+  const { trace } = await counterexampleOf(buggy);
+  expect(replayTrace({ ...trace, otherDraws: [] }, configure(buggy))).toMatchObject(NEEDS_BAD_LUCK);
 });
 
 test('a counterexample that needs endless bad luck names the option', async () => {

@@ -62,7 +62,7 @@ describe('a step that only sends a message', () => {
     expect(executionToText(traceOf('not done while refusing'))).toMatchInlineSnapshot(`
       "refusal: 2 steps
 
-         1  server  receives ask from client
+         1  server  receives ask from client: sends no to client (has not arrived)
          2  server  receives finish from client (in flight from the start): up → done
          …  client  no from server (step 1) has not arrived
       "
@@ -77,8 +77,8 @@ describe('a step that only sends a message', () => {
     expect(executionToText(traceOf('not done'))).toMatchInlineSnapshot(`
       "refusal: 2 steps
 
+         1  server  receives ask from client: sends no to client (has not arrived)
          2  server  receives finish from client (in flight from the start): up → done
-            Step 1 has no effect and is omitted.
       "
     `);
   });
@@ -88,7 +88,7 @@ test('a deadlock shows the steps that empty the network', () => {
   expect(executionToText(traceOf('no deadlock'))).toMatchInlineSnapshot(`
     "refusal: 3 steps
 
-       1  server  receives ask from client
+       1  server  receives ask from client: sends no to client
        2  client  receives no from server: no effect
        3  server  receives finish from client (in flight from the start): up → done
     "
@@ -125,7 +125,7 @@ test('the receiver of a missing message has a lane, even if it takes no step', (
   const { boxes, lines } = drawSequenceDiagram(traceOf('not done while refusing'), 0);
   const boxNamed = (name: string) => boxes.find((box) => box.name === name);
   expect(boxNamed('lane_1')?.text[0]?.lines).toEqual(['client']);
-  expect(textOf(boxNamed('step_1'))).toContain('no → client: has not arrived');
+  expect(textOf(boxNamed('step_1'))).toContain('sends no to client (has not arrived)');
   expect(lines.filter(({ name }) => name.startsWith('message_1_'))).toEqual([]);
 });
 
@@ -162,7 +162,7 @@ describe('a gate that opens before it is locked', () => {
   test('names the initial messages that never arrive in the header of their sender', () => {
     const { boxes, lines } = drawSequenceDiagram(traceWith(2), 0);
     expect(textOf(boxes.find(({ name }) => name === 'lane_1'))).toContain(
-      'no → server-1, server-2: has not arrived',
+      'sends no to server-1, server-2 (has not arrived)',
     );
     expect(lines.filter(({ name }) => name.startsWith('message_'))).toEqual([]);
   });

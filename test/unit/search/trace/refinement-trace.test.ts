@@ -24,9 +24,9 @@ test('each step has the step of the abstract system', () => {
 
        1  node-1  pass: with → without
                   = possession: give member-1 (owners − {member-1}, owners + {member-2})
-       2  node-2  the network duplicates token from node-1
+       2  node-2  the network duplicates token from node-1: the copy has not arrived
        3  node-2  receives token from node-1 (step 1): without → with
-       4  node-2  pass: with → without; token → node-1: has not arrived
+       4  node-2  pass: with → without; sends token to node-1 (has not arrived)
                   ≠ possession: no action allows this (owners + {member-1})
 
     Violated: one node owns the token

@@ -46,7 +46,7 @@ test('a divergence shows the steps that lead to it', async () => {
        1  client-1  ask: idle → waiting
        2  server    receives acquire from client-1: + [client-1]
        3  client-1  receives granted from server: waiting → inside
-       4  client-1  leave: inside → done; release → server: has not arrived
+       4  client-1  leave: inside → done; sends release to server (has not arrived)
        5  client-2  ask: idle → waiting
        6  server    receives acquire from client-2: + [client-2]
 

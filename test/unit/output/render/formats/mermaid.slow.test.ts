@@ -18,7 +18,7 @@ test('a message that is lost, one that is copied, and a crash', () => {
       Note over p1: 1. ask<br/>at idle → waiting
       p1-->>p0: 2. duplicated: acquire
       p1->>p0: 3. acquire
-      Note over p0: queue + [client-1]<br/>token 0 → 1
+      Note over p0: queue + [client-1]<br/>token 0 → 1<br/>sends granted {token 1} to client-1 (has not arrived)
       Note over p0: 4. crashes<br/>queue → []
       p1-xp0: 5. missed: acquire
       Note over p2: 6. ask<br/>at idle → waiting

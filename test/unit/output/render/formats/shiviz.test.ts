@@ -33,7 +33,7 @@ test('every fault', () => {
     client-1 {"client-1":1}
     2. the network duplicates acquire
     network {"client-1":1,"network":1}
-    3. receives acquire: queue + [client-1], token 0 → 1
+    3. receives acquire: queue + [client-1], token 0 → 1, sends granted {token 1} to client-1 (has not arrived)
     server {"client-1":1,"server":1}
     4. crashes: queue → []
     server {"client-1":1,"server":2}
