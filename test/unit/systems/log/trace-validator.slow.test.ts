@@ -62,7 +62,7 @@ test('the report has the line, the fields that differ, and the steps that led th
        4  server    receives acquire from client-1 (step 1): + [client-1]
        5  client-2  leave: inside → done
        6  server    receives release from client-2: [client-2, client-1] → [client-1]
-                    granted → client-1: has not arrived
+                    sends granted to client-1 (has not arrived)
 
     Violated: the log is a run of the model
       line 7:
