@@ -5,7 +5,7 @@
 
 import { isNearlyDone } from '../../search/engine/nearly-done.ts';
 import type { CheckResult } from '../../search/engine/result.ts';
-import { COPIES, isGrowing, MESSAGE, type StatePart } from '../../search/engine/state-parts.ts';
+import { COPIES, MESSAGE, mayBeInfinite, type StatePart } from '../../search/engine/state-parts.ts';
 import { clip, lineWidth, table, wrapAfter } from './layout.ts';
 import { count, pluralise } from './numbers.ts';
 import { isSettledByViolation } from './outcome.ts';
@@ -43,10 +43,12 @@ export function stateFieldLines(result: CheckResult): readonly string[] {
   const hasKinds = parts.some(({ name }) => name === COPIES);
   const rows = parts
     .filter(({ name, values }) => values > 1 && !(hasKinds && name === 'network'))
-    .filter((part) => isGrowing(part) || (part.name !== COPIES && !part.name.startsWith(MESSAGE)))
+    .filter(
+      (part) => mayBeInfinite(part) || (part.name !== COPIES && !part.name.startsWith(MESSAGE)),
+    )
     .filter(({ name, most }) => !name.endsWith('[]') || most[1] > 0)
     .sort((a, b) => b.values - a.values)
-    .filter((part, index) => index < MAX_ROWS || isGrowing(part))
+    .filter((part, index) => index < MAX_ROWS || mayBeInfinite(part))
     .slice(0, MAX_ROWS + 2);
   const sample = rows.find((field) => field.sample !== undefined)?.sample;
   return [
@@ -59,7 +61,7 @@ export function stateFieldLines(result: CheckResult): readonly string[] {
 
 function cellsOf(field: StatePart): readonly string[] {
   const atLeast = field.sample === undefined ? '' : 'at least ';
-  const growth = isGrowing(field)
+  const growth = mayBeInfinite(field)
     ? `maximum rose repeatedly, to ${count(field.most[1])} or more`
     : '';
   return [field.name, atLeast + pluralise(field.values, 'value'), growth];

@@ -106,7 +106,7 @@ export class Guess {
     );
     let result = analysis.next();
     for (let count = 1; !result.done; count++, result = analysis.next())
-      yield { name: 'analysing which messages matter', count, unit: 'local state' };
+      yield { name: 'comparing messages', count, unit: 'local state' };
     if (!result.value.confirms(builder.equivalence)) onRefuted();
     if (builder.pools?.analyse(this.#seen, this.#maxPairs) === false) onRefuted();
     builder.equivalence = result.value;

@@ -18,6 +18,8 @@ export interface StatePart {
   readonly most: readonly [early: number, late: number];
   /** How often that maximum rose; 0 if it did so only at the start of the search, or if the number of processes limits it. */
   readonly rises: number;
+  /** Set if that maximum has risen repeatedly, but the part is a timer, or a bound reads it. */
+  readonly isBounded?: true;
   readonly isCollection?: boolean;
   /** For the JSON report: if it is growing, its lowest positive values or sizes, in ascending order. */
   readonly lowest?: readonly number[];
@@ -35,7 +37,7 @@ export interface StateProfile {
 }
 
 /** The part that counts the notices that one process awaits about one peer. */
-const NOTICES = 'pending disconnect notices';
+export const NOTICES = 'pending disconnect notices';
 
 /** The part that counts the equal messages on one link. */
 export const COPIES = 'copies of one message in flight';
@@ -47,10 +49,17 @@ export const MESSAGE = 'any message';
 const IN_FLIGHT = ' messages in flight';
 
 /** The end of the names of the parts that count the keys of an object. Such a part is listed only if it grows. */
-const KEYS = ' (number of keys)';
+export const KEYS = ' (number of keys)';
 
 /** Whether a maximum has risen again and again. No finite search can show that it would rise forever. */
 export const isGrowing = ({ rises }: StatePart): boolean => rises >= 3;
+
+/** Whether nothing is known to limit a growing part. */
+export const mayBeInfinite = (part: StatePart): boolean => isGrowing(part) && !part.isBounded;
+
+/** Whether a part is a number of messages in flight. */
+export const countsMessages = (name: string): boolean =>
+  name === 'network' || name === COPIES || name.endsWith(IN_FLIGHT);
 
 /**
  * The growing parts that may make a model infinite, the fastest first. The fields of messages mostly repeat what processes store, so they
@@ -60,7 +69,7 @@ export function growingParts(parts: readonly StatePart[] = []): readonly StatePa
   const isProtocol = parts.some(({ name }) => name === COPIES);
   const rank = ({ name, rises }: StatePart) => (name.startsWith(MESSAGE) ? 0 : rises);
   return parts
-    .filter(isGrowing)
+    .filter(mayBeInfinite)
     .filter(({ name }) => !(isProtocol && name === 'network') && !name.endsWith(IN_FLIGHT))
     .sort((a, b) => rank(b) - rank(a));
 }

@@ -10,7 +10,7 @@ import type { Images, SymmetryGroup } from '../symmetry-group.ts';
 import type { Descriptions } from './descriptions.ts';
 import { OutOfOrder } from './work.ts';
 
-export interface Measure {
+export interface RoundMeasure {
   readonly name: string;
   readonly compute: (local: unknown) => number;
 }
@@ -19,7 +19,7 @@ export interface Measure {
  * The measures that may be rounds, which a spec bounds in every process, or the reason why there are none. Sorting reorders the events, so
  * the history must be a set of facts, and no bound may read whole states.
  */
-export function possibleRounds({ model, bounds }: Configuration): readonly Measure[] | string {
+export function possibleRounds({ model, bounds }: Configuration): readonly RoundMeasure[] | string {
   if (model.kind !== 'protocol') return 'the model is not a protocol';
   const roles = [...new Set(model.processes.map(({ roleName }) => roleName))];
   if (roles.length > 1) return `the protocol has more than one role (${joinNames(roles)})`;

@@ -29,9 +29,12 @@ test('on a terminal one line is rewritten, and erased at the end', () => {
 });
 
 test('the line is no wider than the terminal, so that it can be rewritten', () => {
-  const { display, written } = displayed(true, 20);
+  const { display, written } = displayed(true, 28);
   display.show(at(0.5, 1_000));
-  expect(written).toEqual(['\r\u001b[2K0.50 s  1,000 stat…']);
+  expect(written).toEqual(['\r\u001b[2K0.50 s  1,000 states']);
+  const narrow = displayed(true, 5);
+  narrow.display.show(at(0.5, 1_000));
+  expect(narrow.written).toEqual(['\r\u001b[2K0.5…']);
 });
 
 test('a restart is named', () => {

@@ -19,12 +19,7 @@ function run(declared: Configuration) {
 
 test('the search names the work that adds no states', () => {
   expect(run(configure(pbftSpec, { set: { rounds: 2 } })).activities).toEqual(
-    new Set([
-      undefined,
-      'searching again',
-      'sampling executions',
-      'analysing which messages matter',
-    ]),
+    new Set([undefined, 'covering search', 'sampling executions', 'comparing messages']),
   );
 });
 

@@ -85,7 +85,7 @@ describe('network=any', () => {
     expect((await report(draft)).includes('network=any')).toBe(!readsTimer);
   });
 
-  test('is named once during a long search in which nothing grows', async () => {
+  test('is named in the report of a long search, but in no notice before it', async () => {
     let now = performance.now();
     const clock = vi.spyOn(performance, 'now').mockImplementation(() => now);
     onTestFinished(() => clock.mockRestore());
@@ -93,10 +93,11 @@ describe('network=any', () => {
       now += 1000;
     };
     const draft = election({ nodes: 4, readsNetwork: false }, {});
-    const { err } = await run(['check', draft.name, '--max-states', '9000'], [draft], {
+    const { out, err } = await run(['check', draft.name, '--max-states', '9000'], [draft], {
       check: (scope, options) => checkConfiguration(scope, { ...options, onSlice }),
     });
-    expect(err.match(/network=any/g)).toHaveLength(1);
+    expect(out).toContain('network=any');
+    expect(err).not.toContain('network=any');
   });
 });
 
