@@ -21,7 +21,7 @@ import {
 } from '../../output/render/formats/suite.ts';
 import { changedCounts, countSection } from '../../output/report/changed-counts.ts';
 import { checkCommand } from '../../output/report/check-command.ts';
-import { isCheckError } from '../../output/report/check-error.ts';
+import { type CheckError, isCheckError } from '../../output/report/check-error.ts';
 import { type Colours, coloursFor, createColours } from '../../output/report/colours.ts';
 import { commandLine, shellQuote } from '../../output/report/command-line.ts';
 import { fitTo } from '../../output/report/fit.ts';
@@ -288,9 +288,10 @@ async function runChecks(
   context: CommandContext,
 ) {
   const { io } = context;
-  const buildErrors = specs.flatMap((spec) =>
-    findBrokenVariants(spec).map(({ variant, error }) => toCheckError(error, spec, variant)),
-  );
+  const buildErrors: CheckError[] = [];
+  for (const spec of specs)
+    for (const { variant, error } of await findBrokenVariants(spec))
+      buildErrors.push(toCheckError(error, spec, variant));
   const errors = [...loadErrors, ...buildErrors];
   const plan = specs
     .filter(({ name }) => !buildErrors.some(({ spec }) => spec === name))
