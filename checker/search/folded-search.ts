@@ -90,7 +90,7 @@ async function searchWithNarrowestFolds(
   const seconds = startStopwatch();
   const spread = Math.max(...spreadsOf(configuration).map(({ limit }) => limit));
   for (let minGap = 1; ; minGap++) {
-    const folding = { minGap, use: new NumberUse() };
+    const folding = { minGap, use: new NumberUse(true) };
     const remaining = { ...options, limits: limitsAfter(options.limits, seconds()) };
     const result = await searchOnce(configuration, folding, remaining, states).catch(asFailure);
     if (!(result instanceof Error)) return result;

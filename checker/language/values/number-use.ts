@@ -4,10 +4,14 @@
  */
 
 import { getOrCreate } from '../collections.ts';
+import { CannotFold } from '../errors.ts';
 import { Rising, type RisingListener, risingListener } from './rising.ts';
 
 /** No distance is recorded beyond this many, because a function that counts its way to a threshold would add one for each step. */
 export const MAX_DISTANCES = 400;
+
+export const tooManyDistances = (): CannotFold =>
+  new CannotFold(`the model advances numbers by more than ${MAX_DISTANCES} distances`);
 
 /** A sequence of calls of `plus` and `next`, each on the result of the last. */
 interface Chain {
@@ -31,7 +35,14 @@ export class NumberUse {
   /** For each family, the first number that the running call has converted. */
   readonly #converted = new Map<string, number>();
 
-  /** Runs one call of the model. */
+  readonly #isFolded: boolean;
+
+  /** @param isFolded whether a call with too many distances is ended, since a loop that counts across a folded gap would never return */
+  constructor(isFolded = false) {
+    this.#isFolded = isFolded;
+  }
+
+  /** Runs one call of the model. @throws CannotFold */
   during<Result>(call: () => Result): Result {
     if (this.#made.size > 0) this.#made.clear();
     if (this.#converted.size > 0) this.#converted.clear();
@@ -54,7 +65,10 @@ export class NumberUse {
 
   readonly #listener: RisingListener = {
     onAdvance: (from, distance, to) => {
-      if (this.distanceCount > MAX_DISTANCES) return;
+      if (this.distanceCount > MAX_DISTANCES) {
+        if (this.#isFolded) throw tooManyDistances();
+        return;
+      }
       const chain = this.#made.get(from) ?? getOrCreate(this.#roots, from.family, emptyChain);
       const extend = () => this.#extend(from.family, chain, distance);
       this.#made.set(to, getOrCreate(chain.extensions, distance, extend));

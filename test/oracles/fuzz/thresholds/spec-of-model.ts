@@ -36,8 +36,10 @@ function meets({ spelling, units: ticks }: Model, guard: readonly Comparison[], 
   return guard.every(({ family, from, to, test, units }) => {
     const [old, recent] = [state[FIELDS[family]![from]!], state[FIELDS[family]![to]!]];
     const unit = ticks[family]!;
+    const margin = unit > 1 && units % 2 === 1 ? 17 * units : 0;
     const [left, right] = {
-      plus: () => [recent, old.plus(units * unit)] as const,
+      // Both sides have a margin in some comparisons.
+      plus: () => [recent.plus(margin), old.plus(units * unit + margin)] as const,
       'chain of plus': () => [recent, advance(old, units, (number) => number.plus(unit))] as const,
       next: () => [recent, advance(old, units * unit, ({ next }) => next)] as const,
       subtraction: () => [Number(recent) - Number(old), units * unit] as const,

@@ -1,14 +1,18 @@
 /**
  * Chooses the real widths that the folded gaps are given when a function is tested, which must not change its result.
  *
- * A function that only advances and compares its numbers changes its result only at a width that one of its distances spans exactly. So
- * every input is tested with every combination of those widths, in all gaps of all families. Arithmetic with `Number` shows no distances, so
+ * A function that only advances and compares its numbers changes its result only where a gap equals one of its distances, or the
+ * difference of two. So every input is tested with every combination of those widths, in all gaps of all families. Arithmetic with `Number` shows no distances, so
  * a call that converts numbers on both sides of a gap is also tested with fixed widths.
  */
 
 import { addCount, range } from '../../../../language/collections.ts';
 import { CannotFold } from '../../../../language/errors.ts';
-import { MAX_DISTANCES, type NumberUse } from '../../../../language/values/number-use.ts';
+import {
+  MAX_DISTANCES,
+  type NumberUse,
+  tooManyDistances,
+} from '../../../../language/values/number-use.ts';
 import type { TestedFunction } from '../transformations.ts';
 import { type GapFolder, MAX_REACH } from './gap-folder.ts';
 import type { RisingTables } from './rising-tables.ts';
@@ -96,8 +100,7 @@ export class WidthTests {
     const { distanceCount, longestDistance } = this.#use;
     if (longestDistance > MAX_REACH)
       throw new CannotFold(`the model advances a number by ${longestDistance}, which is above 2⁴⁰`);
-    if (distanceCount > MAX_DISTANCES)
-      throw new CannotFold(`the model advances numbers by more than ${MAX_DISTANCES} distances`);
+    if (distanceCount > MAX_DISTANCES) throw tooManyDistances();
     const families = this.#folders
       .filter(({ maxFoldedGaps }) => maxFoldedGaps > 0)
       .map((folder) => ({ folder, widths: this.#criticalWidths(folder) }));
@@ -119,25 +122,48 @@ export class WidthTests {
     return [...new Set([...shifts.flat(), ...tuplesOf(shifts).map(this.#tables.compose)])];
   }
 
-  /** The narrowest and the widest width, and each one at which two numbers of a state can be exactly one of the distances apart. */
-  #criticalWidths({ family, spread, maxFoldedGaps }: GapFolder): readonly number[] {
-    const distances = this.#use.distances.get(this.#tables.families[family]!) ?? [];
-    const spanned = [...distances].flatMap((distance) =>
-      range(Math.max(1, distance - spread - maxFoldedGaps + 1), distance + 1),
-    );
-    return [...new Set([1, ...spanned, Math.floor(WIDEST / maxFoldedGaps)])];
+  /**
+   * The narrowest and the widest width, and those at which a comparison can change. `a.plus(30) === b.plus(10)` does so at a difference of
+   * distances, and so does the older gap in `now === a.plus(30) && now === b.plus(10)`. The positions of the numbers add up to a spread.
+   */
+  #criticalWidths(folder: GapFolder): readonly number[] {
+    const { family, spread, maxFoldedGaps } = folder;
+    const distances = [...(this.#use.distances.get(this.#tables.families[family]!) ?? [])];
+    const longest = Math.max(0, ...distances);
+    const widths = new Set([1]);
+    const addAround = (center: number, above: number) => {
+      const lowest = Math.max(1, center - spread - maxFoldedGaps + 1);
+      for (let width = lowest; width <= Math.min(center + above, longest); width++)
+        widths.add(width);
+    };
+    for (const distance of distances) addAround(distance, 0);
+    const differences = distances.flatMap((a) => distances.map((b) => Math.abs(a - b)));
+    for (const difference of new Set(differences)) addAround(difference, spread);
+    return [...widths, widestOf(folder)];
   }
 
-  /** The other gaps of the family are as narrow as possible, and the other families stay folded. */
+  /** All other gaps are first wide, and then as narrow as possible. */
   #oneGapAtATime(widths: readonly number[]): readonly number[] {
-    return this.#folders.flatMap((folder) => {
-      const narrow = range(0, folder.maxFoldedGaps).map(() => 1);
-      return widths.flatMap((width) =>
-        narrow.map((_, gap) => folder.unfolding(narrow.with(gap, width))),
+    const folders = this.#folders.filter(({ maxFoldedGaps }) => maxFoldedGaps > 0);
+    const allGaps = (folder: GapFolder, width: number) =>
+      range(0, folder.maxFoldedGaps).map(() => width);
+    const varying = (folder: GapFolder, others: number) =>
+      widths.flatMap((width) =>
+        range(0, folder.maxFoldedGaps).map((gap) =>
+          folder.unfolding(allGaps(folder, others).with(gap, width)),
+        ),
       );
-    });
+    const amidWide = folders.flatMap((folder) => varying(folder, widestOf(folder)));
+    const amidNarrow = folders.flatMap((folder) =>
+      tuplesOf(
+        folders.map((one) => (one === folder ? varying(one, 1) : [one.unfolding(allGaps(one, 1))])),
+      ).map(this.#tables.compose),
+    );
+    return [...new Set([...amidWide, ...amidNarrow])];
   }
 }
+
+const widestOf = ({ maxFoldedGaps }: GapFolder): number => Math.floor(WIDEST / maxFoldedGaps);
 
 /** Every way to choose one item of each list. */
 const tuplesOf = (lists: readonly (readonly number[])[]): readonly (readonly number[])[] =>

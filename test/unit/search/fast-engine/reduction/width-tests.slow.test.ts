@@ -46,6 +46,12 @@ const age = (now: Rising, then: Rising) => Number(now) - Number(then);
 const count = (time: Time, steps: number): Time =>
   steps === 0 ? time : count(time.next, steps - 1);
 
+function catchUp(time: Time, now: Time): Time {
+  let reached = time;
+  while (reached < now) reached = reached.next;
+  return reached;
+}
+
 type Job = { at: 'new' | 'queued' | 'running' | 'done' | 'lost'; queued: Time; started: Time };
 type JobCondition = (queued: Time, started: Time, now: Time) => boolean;
 const { role, protocol, step } = vocabulary<never, 'job', never, Time>();
@@ -88,6 +94,12 @@ describe('a job of a protocol, which is abandoned for good under a condition on 
       'a window that only a narrower gap reveals',
       (_, b, now) => now < b.plus(HOUR) && now === b.plus(250).plus(250),
     ],
+    [
+      'a margin on both sides of a comparison',
+      (_, b, now) => now.plus(10_000) >= b.plus(60_000) && now.plus(5000) < b.plus(60_000),
+    ],
+    ['two ages', (a, b, now) => now === b.plus(20) && now === a.plus(50)],
+    ['two subtractions', (a, b, now) => age(b, a) > 20 && age(now, b) === 50],
     ['a subtraction of a day in nanoseconds', (_, started, now) => age(now, started) > 8.64e13],
     ['a subtraction with a window', (_, started, now) => age(now, started) === 100],
   ])('does not pass with %s', async (_, isLost) => {
@@ -108,7 +120,7 @@ describe('a job of a protocol, which is abandoned for good under a condition on 
     ],
     [
       'the model advances numbers by more than 400 distances',
-      (_, started, now) => now === count(started, 500),
+      (_, started, now) => catchUp(started, now) !== now,
     ],
     [
       'its distances and folded gaps need more than 4096 tests of each call',
