@@ -92,7 +92,7 @@ async function readLedger(page: Page): Promise<void> {
   const lanes = ['writer', 'bookie-1', 'bookie-2', 'bookie-3', 'recoverer'];
   expect(await page.locator('.names text').allTextContents()).toEqual(lanes);
   expect((await page.locator('.chart').textContent())?.replaceAll(/\s/g, '')).toContain(
-    'fence→bookie-3:hasnotarrived',
+    'sendsfencetobookie-3(hasnotarrived)',
   );
   await expectLegible(page);
   expect((await edgesOf(page, '.choices')).top).toBeGreaterThan(
