@@ -49,7 +49,7 @@ export const raftRandomTimeoutsSpec: Spec = spec(raftRandomTimeouts, {
   variants: {
     // Servers that draw the same timeout at the start tie in every term.
     'drawn-once': { set: { draws: 'once' }, violates: LEADER_STAYS },
-    'no-jitter': { set: { longest: 2 }, violates: LEADER_STAYS },
+    'no-jitter': { set: { shortest: 2, longest: 2 }, violates: LEADER_STAYS },
     // Sooner or later a follower draws the shortest timeout, and deposes a healthy leader.
     'as-short-as-a-heartbeat': { set: { shortest: 1, longest: 2 }, violates: LEADER_STAYS },
     // A vote takes two ticks to come back, so a candidate may give up just before it has won.
