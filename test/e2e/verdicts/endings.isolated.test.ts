@@ -135,7 +135,8 @@ test('--all prints each result as soon as it is known', { timeout: 60_000 }, asy
     'results',
   );
   const interrupt = interruptAt(/one .*\n.*two .*\n/);
-  const args = ['--all', '--max-seconds', '10'];
+  // The limit only ends a check that misses the interrupt, and must leave a busy machine the time for the second spec.
+  const args = ['--all', '--max-seconds', '45'];
   const { code, out } = await started(args, program, {}, folder, interrupt);
   expect(code).toBe(130);
   expect(out).toContain('The search was interrupted.');
