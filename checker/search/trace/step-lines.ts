@@ -53,7 +53,7 @@ export function briefLinesOf(step: DisplayStep): readonly StepLine[] {
 
 export const MESSAGE_KINDS: readonly StepLine['kind'][] = ['send', 'arrow', 'rest'];
 
-/** The texts of the lines of some kinds. */
+/** The wording of the lines of some kinds. */
 export const textsOf = (
   lines: readonly StepLine[],
   ...kinds: readonly StepLine['kind'][]

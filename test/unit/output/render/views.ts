@@ -13,7 +13,7 @@ import { traceToDiagram } from '../../../../checker/output/render/trace-diagram.
 import { traceToText } from '../../../../checker/output/render/trace-text.ts';
 import type { Trace } from '../../../../checker/search/trace/trace.ts';
 
-/** A text without its layout, and with the punctuation of a DOT file. */
+/** A string without its layout, and with the punctuation of a DOT file. */
 export const plain = (text: string): string =>
   text
     .replaceAll('→', '->')

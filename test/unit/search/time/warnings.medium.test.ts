@@ -107,7 +107,7 @@ describe('time-stops', () => {
 });
 
 describe('time-stops in larger models', () => {
-  /** Each round has an exchange, which goes on for `length(round)` replies. The lanes multiply the states. */
+  /** Each round has an exchange, which continues for `length(round)` replies. The lanes multiply the states. */
   const inRounds = (lanes: number, length: (round: number) => number) =>
     stops<{ lane: number; round: number; left: number }>({
       initial: () =>
