@@ -96,11 +96,12 @@ test('after a signal liveness is checked: 130', async () => {
 });
 
 test('a second signal cancels the liveness check, and the report says what grows: 130', async () => {
-  const slow = "if (x === 0) console.log('judging'); for (let i = 0; i < 1e7; i++); return true;";
+  // The check would end by itself after a second, and a later signal ends the program, so one call waits for this signal.
+  const wait = 'Atomics.wait(new Int32Array(new SharedArrayBuffer(4)), 0, 0, 5000);';
+  const slow = `if (!globalThis.hasWaited) { globalThis.hasWaited = true; console.log('judging'); ${wait} } return true;`;
   // Two signals within half a second count as one.
   const interrupts = [interruptAt(/begun/), interruptAt(/judging/, 1000)];
-  // Without the second signal this could take 1,000 seconds.
-  const args = ['counting', '--strategy=bfs', '--max-seconds', '10000'];
+  const args = ['counting', '--strategy=bfs'];
   const { code, out } = await started(args, program('slow', slow), {}, folder, (...said) => {
     for (const interrupt of interrupts) interrupt(...said);
   });
