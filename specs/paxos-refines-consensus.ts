@@ -15,10 +15,9 @@ import { paxos } from '../models/paxos.ts';
 import { chosen, proposals } from './paxos-history.ts';
 
 /**
- * The model of `paxos` in a separate spec, because refinement cannot be combined with symmetry. A value is proposed when its
- * proposer first sends a prepare request, chosen when an acceptor completes a majority in one ballot, and learned when a learner
- * knows of a majority; all other steps are stuttering. Only the history has the chosen value, since acceptors forget a proposal
- * when they accept one in a higher ballot.
+ * A value is proposed when its proposer first sends a prepare request, chosen when an acceptor completes a majority in one ballot, and
+ * learned when a learner knows of a majority; all other steps are stuttering. Only the history has the chosen value, since acceptors
+ * forget a proposal when they accept one in a higher ballot.
  */
 export const paxosRefinesConsensusSpec: Spec = spec(remember(paxos, proposals), {
   name: 'paxos-refines-consensus',

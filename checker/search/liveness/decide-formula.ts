@@ -53,7 +53,12 @@ function findAcceptedLasso({ graph, fairness, states, edges }: Product): Lasso |
   if (lasso === undefined) return undefined;
   const steps = (productEdges: readonly number[]) =>
     productEdges.map((edge) => edges[edge]!).filter((edge) => edge !== STUTTER);
-  return { source: states[lasso.source]!, stem: steps(lasso.stem), cycle: steps(lasso.cycle) };
+  return {
+    source: states[lasso.source]!,
+    stem: steps(lasso.stem),
+    cycle: steps(lasso.cycle),
+    ...(lasso.component && { component: lasso.component.map((id) => states[id]!) }),
+  };
 }
 
 /** The states from which an automaton accepts some sequence of states and steps, of whatever model. */

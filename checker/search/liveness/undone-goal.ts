@@ -7,7 +7,13 @@ import type { FairnessConstraints, Graph } from './graph.ts';
 import type { Obligation } from './obligation.ts';
 import { type GraphPath, ShortestPaths } from './shortest-paths.ts';
 
-type Goal = Obligation['isMet'];
+/** The goal of `eventually` for one process, one pair of processes or the whole system. */
+export interface GraphGoal {
+  /** It has the transitions of all states, including those that meet the goal. */
+  readonly graph: Graph;
+  readonly isMet: Obligation['isMet'];
+  readonly draws: Draws | undefined;
+}
 
 /** A transition that makes a goal false. */
 interface Loss {
@@ -19,41 +25,37 @@ interface Loss {
  * Finds a transition that makes a goal false, after which some fair execution never reaches it again. It must be a fault, unless the goal
  * is never lost without one, as when a lease ends some ticks after a lost renewal. There is none if a fair execution without faults can also
  * lose a goal for good, since the goals are then meant to pass.
- * @param graph with the transitions of all states, including those that meet the goals
- * @param goals one for each process or pair of processes
  */
-export function findUndoneGoal(
-  graph: Graph,
-  fairness: FairnessConstraints,
+export function findUndoneGoal<Goal extends GraphGoal>(
   goals: readonly Goal[],
+  fairness: FairnessConstraints,
   isFault: (label: number) => boolean,
-  draws: Draws | undefined,
-): GraphPath | undefined {
-  const losses = goals.map((goal) => lossesOf(graph, goal));
-  if (losses.every(({ length }) => length === 0)) return undefined;
-  const isFaulty = (edge: number) => isFault(graph.labels[edge]!);
-  const count = graph.offsets[graph.size]!;
-  const targets = graph.targets.slice(0, count).map((to, edge) => (isFaulty(edge) ? AVOIDED : to));
-  const faultless = { ...graph, targets };
-  const reached = new BitSet(graph.size);
-  for (const state of new ShortestPaths(faultless).reachable(graph.roots, () => true))
-    reached.add(state);
-  const isFaultless = ({ source, edge }: Loss) => reached.has(source) && !isFaulty(edge);
-  const findFinal = (within: Graph, select: (all: readonly Loss[]) => readonly Loss[]) => {
-    for (const [index, goal] of goals.entries()) {
-      const loss = finalLossAmong(select(losses[index]!), within, fairness, goal, draws);
-      if (loss !== undefined) return loss;
-    }
-    return undefined;
-  };
-  if (findFinal(faultless, (all) => all.filter(isFaultless))) return undefined;
-  const loss = findFinal(graph, (all) =>
-    all.some(isFaultless) ? all.filter(({ edge }) => isFaulty(edge)) : all,
-  );
-  return loss && { source: loss.source, stem: [loss.edge] };
+): { readonly goal: Goal; readonly path: GraphPath } | undefined {
+  const suspects = new Map<Goal, readonly Loss[]>();
+  for (const goal of goals) {
+    const losses = lossesOf(goal);
+    if (losses.length === 0) continue;
+    const { graph } = goal;
+    const isFaulty = (edge: number) => isFault(graph.labels[edge]!);
+    const targets = graph.targets
+      .slice(0, graph.offsets[graph.size])
+      .map((to, edge) => (isFaulty(edge) ? AVOIDED : to));
+    const faultless = { ...graph, targets };
+    const reached = new BitSet(graph.size);
+    for (const state of new ShortestPaths(faultless).reachable(graph.roots, () => true))
+      reached.add(state);
+    const ordinary = losses.filter(({ source, edge }) => reached.has(source) && !isFaulty(edge));
+    if (finalLossAmong(ordinary, { ...goal, graph: faultless }, fairness)) return undefined;
+    suspects.set(goal, ordinary.length > 0 ? losses.filter(({ edge }) => isFaulty(edge)) : losses);
+  }
+  for (const [goal, losses] of suspects) {
+    const loss = finalLossAmong(losses, goal, fairness);
+    if (loss !== undefined) return { goal, path: { source: loss.source, stem: [loss.edge] } };
+  }
+  return undefined;
 }
 
-function lossesOf({ size, offsets, targets }: Graph, isMet: Goal): readonly Loss[] {
+function lossesOf({ graph: { size, offsets, targets }, isMet }: GraphGoal): readonly Loss[] {
   const losses: Loss[] = [];
   for (let source = 0; source < size; source++) {
     if (!isMet(source)) continue;
@@ -66,10 +68,8 @@ function lossesOf({ size, offsets, targets }: Graph, isMet: Goal): readonly Loss
 /** A loss after which some fair execution never meets the goal. This is a `leadsTo` from the targets of the losses. */
 function finalLossAmong(
   losses: readonly Loss[],
-  graph: Graph,
+  { graph, isMet, draws }: GraphGoal,
   fairness: FairnessConstraints,
-  isMet: Goal,
-  draws: Draws | undefined,
 ): Loss | undefined {
   if (losses.length === 0) return undefined;
   const triggers = new BitSet(graph.size);

@@ -77,6 +77,7 @@ export class BeforeAndAfter implements Components {
     return {
       transforms: states.transforms,
       sampleOf: states.sampleOf,
+      inEach: states.inEach && this.transformed(states.inEach),
       components: this,
       width: 2 * width,
       imageOf: (both, transform, into) => {

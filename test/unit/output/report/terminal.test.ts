@@ -238,12 +238,12 @@ test('a state-machine model has no network to report, and faults only if it is a
 test('if a declared symmetry is not used, the details say why', () => {
   const { result, ...rest } = holding;
   const report = terminalReport(
-    { ...rest, result: { ...result, whyUnreduced: 'a property is a refinement' } },
+    { ...rest, result: { ...result, whyUnreduced: 'timers are named after processes' } },
     plain,
     { isDetailed: true },
   );
   expect(report).toContain(
-    'breadth-first, declared symmetry not used: a property is a refinement\n',
+    'breadth-first, declared symmetry not used: timers are named after processes\n',
   );
 });
 

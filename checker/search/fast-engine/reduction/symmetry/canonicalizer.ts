@@ -14,6 +14,8 @@ import { TieBreaker } from './tie-breaker.ts';
 export class Canonicalizer {
   /** The size of the stabilizer of the last canonicalized state: the number of permutations that fix it. */
   stabilizer = 1;
+  /** The permutation that turned the last canonicalized state into its representative. */
+  applied = 0;
   readonly layout: PermutedSlots;
   readonly permutations: Permutations;
   /** For each id, its own slots followed by the unowned slots. */
@@ -88,6 +90,7 @@ export class Canonicalizer {
       return;
     }
     const permutation = this.permutations.numberOf(order);
+    this.applied = permutation;
     if (permutation === 0) return;
     this.imageOf(state, permutation, this.#image);
     for (let slot = 0; slot < this.#image.length; slot++) state[slot] = this.#image[slot]!;
@@ -109,6 +112,12 @@ export class Canonicalizer {
     for (let slot = 0; slot < width; slot++)
       if (state[slot] !== 0 || isSplit?.[slot] !== true)
         into[this.#destinations[base + slot]!] = values[slot]!.image(state[slot]!, permutation);
+  }
+
+  permuted(state: Int32Array, permutation: number): Int32Array {
+    const image = new Int32Array(state.length);
+    this.imageOf(state, permutation, image);
+    return image;
   }
 
   /** Whether a permutation fixes a state. */

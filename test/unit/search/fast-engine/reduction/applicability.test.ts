@@ -7,6 +7,7 @@ import { circuitBreakerSpec } from '../../../../../specs/circuit-breaker.ts';
 import { fencingSpec } from '../../../../../specs/fencing.ts';
 import { paxosProgressSpec } from '../../../../../specs/paxos-progress.ts';
 import { paxosRefinesConsensusSpec } from '../../../../../specs/paxos-refines-consensus.ts';
+import { twoPhaseCommitSpec } from '../../../../../specs/two-phase-commit.ts';
 
 const why = (spec: Spec): string | undefined =>
   symmetryObstacle(configure(spec), {
@@ -19,14 +20,15 @@ const why = (spec: Spec): string | undefined =>
 test.each([
   ['time passes', fencingSpec],
   ['processes may be Byzantine', byzantineGeneralsSpec],
+  ['the spec has a liveness property', paxosProgressSpec],
+  ['a property is a refinement', paxosRefinesConsensusSpec],
 ])('states are reduced where %s', (_, spec) => {
   expect(why(spec)).toBeUndefined();
 });
 
 test.each([
   ['timers are named after processes', circuitBreakerSpec],
-  ['the spec has a liveness property', paxosProgressSpec],
-  ['a property is a refinement', paxosRefinesConsensusSpec],
+  ['liveness and refinement need 6 to 120 permutations, not 2', twoPhaseCommitSpec],
 ])('states are not reduced where %s', (reason, spec) => {
   expect(why(spec)).toBe(reason);
 });
