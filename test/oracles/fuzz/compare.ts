@@ -37,11 +37,13 @@ export async function compare(family: Family, seed: number): Promise<Comparison>
   let trial: Trial | undefined;
   try {
     await family.crossCheck?.(createRandomSource(seed));
-    const configuration = configure(family.draw(random));
+    const spec = family.draw(random);
+    if (family.ownComparison) return countOf(await family.ownComparison(spec, random));
+    const configuration = configure(spec);
     if (hasAnyNetwork(configuration, configuration.parameters)) {
       const differences = compareAnyNetwork(configuration, random);
       if (differences?.length) return { searches: 1, difference: report(differences) };
-      return { searches: differences === undefined ? 0 : 1 };
+      return countOf(differences);
     }
     const oracle = Oracle.of(configuration);
     if (oracle === undefined) return { searches };
@@ -58,6 +60,9 @@ export async function compare(family: Family, seed: number): Promise<Comparison>
     return { searches, difference: report([thrown, ...(trial ? settingsOf(trial) : [])]) };
   }
 }
+
+/** For a comparison that runs one search, or returns undefined if it skips the model. */
+const countOf = (result: unknown): Comparison => ({ searches: result === undefined ? 0 : 1 });
 
 const settingsOf = ({ configuration, options, disk, sizeLimits }: Trial): readonly string[] => [
   `Properties: ${configuration.properties.map(({ name }) => name).join(', ') || 'none'}`,

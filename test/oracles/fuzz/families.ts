@@ -23,6 +23,7 @@ import { symmetric } from './families/symmetric.ts';
 import { tables } from './families/tables.ts';
 import type { RandomSource } from './random-source.ts';
 import { compareWithSockets, sockets } from './sockets/compare.ts';
+import { compareWithUnreduced, SYMMETRIC_FAMILIES } from './symmetric-liveness/compare.ts';
 
 /** A kind of random model. */
 export interface Family {
@@ -34,6 +35,8 @@ export interface Family {
   readonly trials: number;
   /** A second oracle, for code that both engines share. It draws the same model, and throws if it finds a difference. */
   readonly crossCheck?: (random: RandomSource) => Promise<unknown>;
+  /** Replaces the usual comparison. It throws if it finds a difference, and returns undefined for a model that it skips. */
+  readonly ownComparison?: (spec: Spec, random: RandomSource) => Promise<unknown>;
 }
 
 export const FAMILIES: readonly Family[] = [
@@ -57,6 +60,13 @@ export const FAMILIES: readonly Family[] = [
   { name: 'disk-faults', draw: diskFaults, weight: 4, trials: 3, crossCheck: compareWithNaive },
   { name: 'sockets', draw: sockets, weight: 4, trials: 3, crossCheck: compareWithSockets },
   { name: 'exceptions', draw: exceptions, weight: 1, trials: 3, crossCheck: compareExceptions },
+  ...Object.entries(SYMMETRIC_FAMILIES).map(([name, draw]) => ({
+    name,
+    draw,
+    weight: 2,
+    trials: 1,
+    ownComparison: compareWithUnreduced,
+  })),
   { name: 'any-network', draw: anyNetworkSpec, weight: 1, trials: 1 },
   { name: 'any-network-timers', draw: anyNetworkSpecWithTimers, weight: 1, trials: 1 },
   { name: 'any-network-rounds', draw: roundSpec, weight: 1, trials: 1 },

@@ -115,7 +115,10 @@ function drawProperties(
 }
 
 /** Each limit is drawn on its own, because a tiny value of one can hide the effect of another. */
-function drawSizeLimits({ below, oneIn, pick }: RandomSource, states: number): Partial<SizeLimits> {
+export function drawSizeLimits(
+  { below, oneIn, pick }: RandomSource,
+  states: number,
+): Partial<SizeLimits> {
   const review = 1 + below(states);
   return {
     ...(oneIn(3) && { treeNodes: pick(2, 6, 16) }),

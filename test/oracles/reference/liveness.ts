@@ -69,7 +69,7 @@ export const expectedOf = (
   statusesOf({ ...configuration, properties: [property] }, maxStates, round, system)?.[0];
 
 /** The states of a model by their numbers, and the transitions that change a state. One that a bound prunes has no target. */
-interface Graph {
+export interface Graph {
   readonly views: readonly StateView[];
   readonly roots: readonly number[];
   readonly steps: readonly {
@@ -77,10 +77,11 @@ interface Graph {
     readonly to: number | null;
     readonly transition: Transition;
     readonly choice: unknown;
+    readonly draw: object | undefined;
   }[];
 }
 
-function graphOf(
+export function graphOf(
   system: TransitionSystem,
   configuration: Configuration,
   maxStates: number,
@@ -98,17 +99,17 @@ function graphOf(
   const steps: Graph['steps'][number][] = [];
   for (const [from, here] of states.entries()) {
     if (states.length > maxStates) return undefined;
-    for (const { transition, target, choice } of system.successors(here)) {
+    for (const { transition, target, choice, draw } of system.successors(here)) {
       if (system.key(target) === system.key(here)) continue;
       const isCut = exceededBound(configuration, target, system.view(target)) !== undefined;
-      steps.push({ from, to: isCut ? null : numberOf(target), transition, choice });
+      steps.push({ from, to: isCut ? null : numberOf(target), transition, choice, draw });
     }
   }
   return { views: states.map((state) => system.view(state)), roots, steps };
 }
 
 /** One problem for each process or pair that the property is about, or one for the whole state. */
-function problemsOf(
+export function problemsOf(
   { views, roots, steps }: Graph,
   configuration: Configuration,
   { kind, predicate, trigger, fairness = [] }: Property<Subject>,

@@ -11,14 +11,17 @@ export function answer(graph: Graph, question: Question): 'violated' | 'holds' |
 
 type Next = (state: number) => readonly number[];
 
-function reach(starts: readonly number[], next: Next): readonly number[] {
+export function reach(starts: readonly number[], next: Next): readonly number[] {
   const reached = new Set(starts);
   for (const state of reached) for (const target of next(state)) reached.add(target);
   return [...reached];
 }
 
 /** The strongly connected components, by Kosaraju's algorithm. */
-function componentsOf(states: readonly number[], next: Next): readonly (readonly number[])[] {
+export function componentsOf(
+  states: readonly number[],
+  next: Next,
+): readonly (readonly number[])[] {
   const sources = new Map(states.map((state): [number, number[]] => [state, []]));
   const open = new Set<number>();
   const finished: number[] = [];
