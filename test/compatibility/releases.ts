@@ -163,7 +163,8 @@ export const RELEASES: Readonly<Record<string, Release>> = {
       ['check crowd -- --engine plain', 0, 'HOLDS  crowd'],
       ['check crowd -- --engine auto', 0, 'HOLDS  crowd'],
       ['check bench -- --ablate --for 2m', 0, '2 of 2 mutations break a property'],
-      ['check depot -- --sweep carriers=1..2,3', 0, '3    holds   1,331'],
+      // Since 1.6, symmetry reduces the 1,331 states of this scope with liveness.
+      ['check depot -- --sweep carriers=1..2,3', 0, '3    holds     338'],
     ],
   },
   'pre-4-inputs': {

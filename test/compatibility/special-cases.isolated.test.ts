@@ -77,7 +77,7 @@ describe('pre-2-disk', () => {
   test.each([
     ['post --show answered --output graph=post.svg --engine reference', 3, 'Reached: answered'],
     ['post --ablate --shard 1/1', 0, '2 of 2 mutations break a property'],
-    ['post --sweep people=2..3', 1, '3  violated      20      3  "one letter of each"'],
+    ['post --sweep people=2..3', 1, '3  violated       7      3  "one letter of each"'],
     ['post --strategy dfs', 0, 'HOLDS  post'],
     ['shelf --scope deep --max-states 10', 3, 'INCONCLUSIVE  shelf'],
   ])('check %s', async (line, code, said) => {

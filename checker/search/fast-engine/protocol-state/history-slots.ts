@@ -1,6 +1,6 @@
 /** Stores a protocol's history (ghost) variable in slots of the fast engine's state vector, and memoises how each event updates it. */
 
-import { pairsOf } from '../../../language/collections.ts';
+import { pairsOf, range } from '../../../language/collections.ts';
 import type { ModelError } from '../../../language/errors.ts';
 import type { ProtocolInstance } from '../../../language/model/instance.ts';
 import type { Json } from '../../../language/values/canonical.ts';
@@ -13,7 +13,7 @@ import { componentsReadBy } from '../memo/decision-tree.ts';
 import type { Interner } from '../memo/interner.ts';
 import { Memo } from '../memo/memo.ts';
 import type { ModelCalls, ModelFunction } from '../memo/model-calls.ts';
-import { type Field, Slots, toSingleSlot } from '../slots/slots.ts';
+import { type Field, Slots, toSingleSlot, widthOf } from '../slots/slots.ts';
 import { trackedState } from '../slots/tracked-state.ts';
 import { formatWrites, type Writes, writesOf } from '../slots/writes.ts';
 
@@ -62,6 +62,7 @@ export class HistorySlots {
   readonly #firstSlot: number;
   /** The writes of events, indexed by the results of `#record`. */
   readonly #writes: Writes[] = [];
+  readonly #writtenSlots = new Set<number>();
   readonly #eventValues: Interner;
   /** The errors of `failingEvent`, by event. */
   readonly #failures = new Map<number, ModelError>();
@@ -108,6 +109,7 @@ export class HistorySlots {
           () => this.#writesOf(location, slots, record()),
           () => `a history and ${formatModelValue(events.valueOf(event))}`,
         );
+        for (const [slot] of pairsOf(writes)) this.#writtenSlots.add(slot);
         return this.#writes.push(writes) - 1;
       });
     }
@@ -162,6 +164,18 @@ export class HistorySlots {
     const components = this.#record === undefined ? [] : componentsReadBy(this.#record.tree);
     // Component 0 is the event.
     return components.flatMap((component) => (component === 0 ? [] : component - 1));
+  }
+
+  /**
+   * The slots on which the tests of a reduction have depended so far. A call on a permuted history reads and writes other keys of a Map
+   * than the state has in those slots, so these are all slots of each field that any call has used.
+   */
+  get tested(): readonly number[] {
+    const used = new Set([...this.read, ...this.#writtenSlots]);
+    return this.fields
+      .map((field) => range(field.slot, field.slot + widthOf(field)))
+      .filter((slots) => slots.some((slot) => used.has(slot)))
+      .flat();
   }
 
   /** The history as a read-tracking value. Component 0 of `reader` must be its first slot. */

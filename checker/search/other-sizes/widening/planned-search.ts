@@ -2,6 +2,7 @@
 
 import type { Configuration } from '../../../language/spec/configuration.ts';
 import { faultNamesOf } from '../../../language/spec/faults.ts';
+import { comparableStates } from '../../combined-result.ts';
 import type { CheckResult, SearchOptions } from '../../engine/result.ts';
 import { runTrial, type SearchContext, type SearchSettings } from '../trial.ts';
 import { type ExhaustiveSummary, isUnfinished } from './summaries.ts';
@@ -58,7 +59,7 @@ export const summariseSearch = (result: CheckResult): ExhaustiveSummary => ({
   end: endOf(result),
   ...(result.blocked && { blocked: result.blocked }),
   ...(result.hasOverflowed && { hasOverflowed: true }),
-  states: result.states,
+  states: comparableStates(result),
   seconds: result.seconds,
   cuts: Object.fromEntries(result.limits.map(({ name, cut }) => [name, cut])),
 });

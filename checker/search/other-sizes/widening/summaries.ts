@@ -12,6 +12,7 @@ export interface ExhaustiveSummary extends FaultNames {
   readonly parameters: ParameterValues;
   /** `cut` means that a limit stopped the search, and `refused` that the model cannot be checked with these parameters. */
   readonly end: 'complete' | 'violated' | 'cut' | 'refused';
+  /** With liveness or refinement, it counts every state of an orbit. */
   readonly states: number;
   /** The time that it took or, if a limit stopped it, its time limit. */
   readonly seconds: number;

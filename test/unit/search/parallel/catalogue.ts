@@ -19,6 +19,7 @@ interface Recorded {
     states: number;
     transitions: number;
     depth: number;
+    revisions?: readonly string[];
   }[];
   readonly variants: readonly { name: string; violates: string; steps?: number }[];
 }
@@ -28,12 +29,14 @@ const recorded: readonly Recorded[] = JSON.parse(
 );
 const project = folderWithSpecs();
 
-async function reportOf(...args: readonly string[]): Promise<JsonReport> {
-  const options = ['--strategy', 'parallel', '--workers', '3', '--format', 'json'];
-  const { out, err } = await started([...args, ...options], 'check', {}, project);
+async function jsonOf(args: readonly string[]): Promise<JsonReport> {
+  const { out, err } = await started([...args, '--format', 'json'], 'check', {}, project);
   expect(out, err).toContain('"strategy"');
   return JSON.parse(out);
 }
+
+const reportOf = (...args: readonly string[]) =>
+  jsonOf([...args, '--strategy', 'parallel', '--workers', '3']);
 
 /** The scope of a variant's recorded trace, if it has one. The scopes before it would only pass. */
 function scopeOfTrace(spec: Spec, variant: string): string | undefined {
@@ -49,10 +52,15 @@ export const comparisons = recorded.flatMap(({ spec: name, scopes, variants }) =
     configureScopes(spec, selection).some((scope) => obstacleToThreads(scope) === undefined);
   const ofScopes = scopes
     .filter((scope) => qualifies({ scope: scope.name ?? undefined }))
-    .map(({ name: scope, states, transitions, depth }) => ({
+    .map(({ name: scope, revisions, ...counts }) => ({
       title: `${name} has its counts in the scope ${scope ?? 'that it declares'}`,
       async run() {
-        const report = await reportOf(name, ...(scope ? ['--scope', scope] : []));
+        const args = [name, ...(scope ? ['--scope', scope] : [])];
+        // A parallel search checks a refinement without symmetry.
+        const { states, transitions, depth } = revisions?.some((one) => one.startsWith('symmetry'))
+          ? await jsonOf([...args, '--strategy', 'bfs', '--symmetry', 'off'])
+          : counts;
+        const report = await reportOf(...args);
         expect(report).toMatchObject({ outcome: 'holds', workers: 3, states, transitions, depth });
         expect(report.diagnostics.filter(({ severity }) => severity === 'warning')).toEqual([]);
       },

@@ -87,7 +87,10 @@ class OrbitCheck {
         draws: probability && drawsOf(one.graph, compiled.labels.draws),
       }));
       const found = findUndoneGoal(goals, classes, isFault);
-      return found && traceThrough(search, statesTo(search, found.goal, found.path));
+      if (found === undefined) return undefined;
+      const { goal, path } = found;
+      const lastAction = compiled.labels.actionOf(goal.graph.labels[path.stem.at(-1)!]!);
+      return traceThrough(search, statesTo(search, goal, path), lastAction);
     };
     return undecided ?? { verdict: 'holds', findUndoing };
   }
