@@ -20,7 +20,6 @@ test.each([
   { servers: 4, oplog: false, states: 69_095, depth: 14 },
 ])(
   'MongoDB reconfiguration with $servers servers has $states states',
-  { timeout: 120_000 },
   async ({ servers, oplog, states, depth }) => {
     const configuration = configure(mongoReconfigSpec, { set: { ...BOUNDS, servers, oplog } });
     const result = await checkConfiguration(configuration, searching('bfs', { symmetry: true }));

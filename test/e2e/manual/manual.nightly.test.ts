@@ -48,6 +48,7 @@ function concrete(line: string): string {
   const filled = line
     .replace(/\b(NAME|SPEC)\b/, 'lock-server')
     .replace('$GITHUB_RUN_NUMBER', '1')
+    .replace('$GITHUB_BASE_REF', 'main')
     .replace('FOLDER', '../my-project')
     .replace('FILE.ts', 'specs/lock-server.ts')
     .replace('FILE.json', 'counterexamples/lock-server/duplication.json');
@@ -123,6 +124,18 @@ function commandsOf(text: string): readonly Command[] {
     .filter(({ line }) => !SET_UP.includes(line));
 }
 
+/** Makes a project a Git repository whose files are all on `origin/main`, as `--changed` assumes. */
+function commitAll(project: string): void {
+  const git = (...args: readonly string[]) =>
+    execFileSync('git', ['-c', 'user.name=test', '-c', 'user.email=test@example.com', ...args], {
+      cwd: project,
+    });
+  git('init', '--quiet');
+  git('add', '--all');
+  git('commit', '--quiet', '--allow-empty', '--no-gpg-sign', '--message', 'Add the files so far');
+  git('update-ref', 'refs/remotes/origin/main', 'HEAD');
+}
+
 async function expectToRun(command: Command, project: string): Promise<void> {
   const { isInProse } = command;
   // Unlike in `docs.slow.test.ts`, this includes the warnings of branch coverage.
@@ -130,6 +143,7 @@ async function expectToRun(command: Command, project: string): Promise<void> {
   if (line === 'npx holds init') rmSync(join(project, 'specs/lock-server.ts'));
   // A sentence about the comparison assumes that there are committed results.
   if (isInProse && line.endsWith(' --all')) await ran(`${line} --update`, project);
+  if (line.includes('--changed')) commitAll(project);
   const isInClone = needsClone(line, project);
   const { code, out, err } = await (isInClone ? ran(limited(line), clone) : ran(line, project));
   if (line.includes(' explore ')) expect(out, err).toContain(EXPLORER);
