@@ -74,6 +74,10 @@ export const raftRandomTimeouts = protocol({
     draws: choice('always', 'once'),
   },
   roles: ({ servers, shortest, longest, draws }) => ({
-    server: { count: servers, role: randomServer(shortest, longest, draws === 'once') },
+    server: {
+      count: servers,
+      symmetric: true,
+      role: randomServer(shortest, longest, draws === 'once'),
+    },
   }),
 });
