@@ -34,6 +34,19 @@ test.each([
   { name: 'choices', seed: 1062, fault: 'two processes share the fairness class of a choice' },
   { name: 'inbox-reads', seed: 62, fault: 'a refinement that reads an inbox is skipped' },
   { name: 'inbox-reads', seed: 68, fault: 'a property that reads an inbox only late is skipped' },
+  {
+    name: 'symmetric-machines',
+    seed: 1,
+    fault: 'transitions forget their permutations, or predicates count as symmetric',
+  },
+  { name: 'symmetric-tokens', seed: 12, fault: 'fairness ignores the permutations' },
+  { name: 'symmetric-machines', seed: 10, fault: 'a step within an orbit counts as stuttering' },
+  {
+    name: 'symmetric-refinement',
+    seed: 8,
+    fault: 'a refinement sees the representative of a target',
+  },
+  { name: 'exits', seed: 5, fault: 'a fairness class is judged without its images' },
 ])('it also agrees on a model that differs if $fault', async ({ name, seed }) => {
   const family = FAMILIES.find((one) => one.name === name)!;
   expect(await compare(family, seed)).toEqual({ searches: family.trials });

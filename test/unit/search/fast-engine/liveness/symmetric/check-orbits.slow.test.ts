@@ -3,7 +3,9 @@ import { afterEach, expect, test, vi } from 'vitest';
 import {
   action,
   alwaysEventually,
+  anyStep,
   behaviour,
+  eventually,
   type Fairness,
   forEach,
   formula,
@@ -191,6 +193,34 @@ test.each<[string, Spec, string, string?]>([
       symmetry: false,
       whyUnreduced: expect.stringContaining(whyUnreduced),
     });
+});
+
+test('the path to the cycle is a shortest one, also if the cycle starts in a symmetric state', async () => {
+  type Round = { readonly phase: string; readonly holder: ProcessId | null };
+  const three = ids.slice(0, 3);
+  const take = (from: string, phase: string) =>
+    forEach(three, (state: Round, holder) => state.phase === from && { phase, holder });
+  const release = (from: string, phase: string) => (state: Round) =>
+    state.phase === from && { phase, holder: null };
+  // The loop is two steps away, and the end is three.
+  const actions = {
+    choose: take('start', 'chosen'),
+    leave: release('chosen', 'left'),
+    end: release('left', 'end'),
+    loop: release('chosen', 'free'),
+    work: take('free', 'busy'),
+    rest: release('busy', 'free'),
+  };
+  const initial: Round = { phase: 'start', holder: null };
+  const model = system({
+    name: 'rounds',
+    define: () => behaviour(initial, actions, { symmetric: [three] }),
+  });
+  const goal = ({ phase, holder }: Round) =>
+    phase === 'chosen' ? holder !== three[0] : holder === three[0];
+  const property = eventually<SubjectOf<typeof model>>('p', goal, { fairness: weak(anyStep) });
+  const result = await search(spec(model, { about: 'two ways', properties: [property] }));
+  expect(result).toMatchObject({ symmetry: { group: 6 }, properties: [{ path: { loop: 2 } }] });
 });
 
 test('giving up the symmetry is not a warning, and the details say why', async () => {
