@@ -15,16 +15,11 @@ import {
   type Stop,
 } from '../engine/result.ts';
 import { searchFor } from '../engine/search-for.ts';
-import { limitsAfter, startStopwatch } from '../limits/stopwatch.ts';
+import { limitsAfter } from '../limits/stopwatch.ts';
 import type { SearchRunner } from '../search-runner.ts';
 import { combineRounds } from './combine-rounds.ts';
 import { roundAt } from './portfolio.ts';
-
-/** A round that waited for a worker has an outdated time limit. It is aborted this many seconds after the real one. */
-const GRACE_SECONDS = 4;
-
-/** The longest delay that a timer accepts, in milliseconds. */
-const MAX_DELAY = 2 ** 31 - 1;
+import { RoundClock } from './round-clock.ts';
 
 /**
  * Runs one round after another, until one finds a violation or visits every state, or a limit is reached. Later rounds that ran at the same
@@ -39,19 +34,24 @@ export async function searchInRounds(
   concurrency = 1,
 ): Promise<CheckResult> {
   const { limits, onProgress } = options;
-  const seconds = startStopwatch();
-  const timeLeft = () => (limits.seconds ?? Infinity) - seconds();
+  const clock = new RoundClock(limits.seconds);
   const finished = new AbortController();
-  const delay = Math.min(MAX_DELAY, Math.ceil(1000 * (timeLeft() + GRACE_SECONDS)));
-  const signals = [options.signal ?? [], finished.signal, AbortSignal.timeout(delay)];
+  const signals = [options.signal ?? [], finished.signal, clock.signal];
   const signal = AbortSignal.any(signals.flat());
   const results: CheckResult[] = [];
   const isLast = (result: CheckResult) =>
     (!options.keepGoing && violates(result, configuration.violates)) || isFinal(result);
   let statesLeft = limits.states ?? Infinity;
 
+  const runTimed: SearchRunner = async (...round) => {
+    const result = await runSearch(...round);
+    clock.observe(result.seconds);
+    return result;
+  };
+
   function start(round: number): Promise<CheckResult> | undefined {
-    if (round > 0 && (statesLeft <= 0 || timeLeft() <= 0 || signal.aborted)) return undefined;
+    if (round > 0 && (statesLeft <= 0 || clock.secondsLeft <= 0 || signal.aborted))
+      return undefined;
     // A round is charged its planned size, so that its share of the state limit is known before the earlier rounds end.
     const plan = roundAt(round, configuration.model);
     const states = Math.min(statesLeft, plan.states);
@@ -59,15 +59,16 @@ export async function searchInRounds(
     const own: SearchOptions = {
       ...options,
       round: { kind: 'portfolio', index: round },
-      limits: { ...limitsAfter(limits, seconds()), states },
+      limits: { ...limitsAfter(limits, clock.seconds), states },
       onProgress(progress) {
-        if (round === results.length) onProgress?.(addProgress(results, progress, seconds()));
+        clock.observe(progress.seconds);
+        if (round === results.length) onProgress?.(addProgress(results, progress, clock.seconds));
       },
     };
-    return searchFor(purposeOf(options), { ...options, signal }, configuration, own, runSearch);
+    return searchFor(purposeOf(options), { ...options, signal }, configuration, own, runTimed);
   }
 
-  const combined = () => ({ ...combineRounds(results), seconds: seconds() });
+  const combined = () => ({ ...combineRounds(results), seconds: clock.seconds });
   try {
     for await (const result of inParallel(start, isLast, concurrency)) {
       results.push(result);
@@ -76,7 +77,7 @@ export async function searchInRounds(
   } finally {
     finished.abort(RESULT_NOT_NEEDED);
   }
-  const limit = timeLeft() <= 0 || results.at(-1)?.stopped === 'time' ? 'time' : 'states';
+  const limit = clock.secondsLeft <= 0 || results.at(-1)?.stopped === 'time' ? 'time' : 'states';
   return { ...combined(), stopped: options.signal?.aborted ? 'interrupted' : limit };
 }
 

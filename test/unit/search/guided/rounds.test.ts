@@ -1,5 +1,5 @@
 import { setImmediate } from 'node:timers/promises';
-import { expect, test } from 'vitest';
+import { expect, onTestFinished, test, vi } from 'vitest';
 import { behaviour, invariant, spec, system } from '../../../../checker/index.ts';
 import { configure } from '../../../../checker/language/spec/configuration.ts';
 import {
@@ -124,4 +124,50 @@ test('the breadth-first rounds grow without limit, so a finite search ends', () 
     .filter(({ strategy }) => strategy === 'bfs')
     .map(({ states }) => states);
   expect(exhaustive).toEqual([1_000, 2_000_000, 4_000_000, 8_000_000]);
+});
+
+/** The fake timers of Vitest leave out `AbortSignal.timeout`. */
+function useFakeTime(): void {
+  vi.useFakeTimers();
+  const timeout = vi.spyOn(AbortSignal, 'timeout').mockImplementation((delay) => {
+    const controller = new AbortController();
+    setTimeout(() => controller.abort(), delay);
+    return controller.signal;
+  });
+  onTestFinished(() => {
+    timeout.mockRestore();
+    vi.useRealTimers();
+  });
+}
+
+test('the wait for the first worker counts towards neither the time nor its limit', async () => {
+  useFakeTime();
+  const limits: unknown[] = [];
+  const result = await searchInRounds(
+    configuration,
+    searching('guided', { limits: { seconds: 10 } }),
+    async (_, own) => {
+      const wait = indexOf(own) === 0 ? 60 : 0;
+      vi.advanceTimersByTime(1000 * (wait + 3));
+      limits.push(own.limits.seconds);
+      expect(own.signal?.aborted).toBe(false);
+      return { ...resultOf(own, indexOf(own) === 2 ? 'violated' : 'states'), seconds: 3 };
+    },
+  );
+  expect(result).toMatchObject({ outcome: 'violated', seconds: 9 });
+  expect(limits).toEqual([10, 7, 4]);
+});
+
+test('a later round that overruns the time limit is aborted', async () => {
+  useFakeTime();
+  const result = await searchInRounds(
+    configuration,
+    searching('guided', { limits: { seconds: 10 } }),
+    async (_, own) => {
+      if (indexOf(own) === 0) return resultOf(own, 'states');
+      vi.runAllTimers();
+      return resultOf(own, own.signal?.aborted ? 'interrupted' : 'complete');
+    },
+  );
+  expect(result).toMatchObject({ outcome: 'inconclusive', stopped: 'time', seconds: 14 });
 });
