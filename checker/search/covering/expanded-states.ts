@@ -45,11 +45,11 @@ export class ExpandedStates {
     const { elements, nodes, messages } = this.#group;
     const { from } = elements[permutation]!;
     const startNodes = from.map((source) => nodes.imageOf(state.startNodes[source]!, permutation));
+    const isMissing = (one: number) => !this.#builder.covers(messages.imageOf(one, permutation));
     const hasMessages = (other: CoveringState) => {
       this.#builder.load(other, startNodes);
-      return state.messages.every((one) =>
-        this.#builder.covers(messages.imageOf(one, permutation)),
-      );
+      // Most states share their early messages, so a late one is more likely to be missing.
+      return state.messages.findLastIndex(isMissing) < 0;
     };
     const hasClosure = (set: number, process: number) => {
       const members = new Set(this.#sets.nodesOf(set));
