@@ -43,8 +43,7 @@ export async function searchInRounds(
     (!options.keepGoing && violates(result, configuration.violates)) || isFinal(result);
   let statesLeft = limits.states ?? Infinity;
 
-  const runTimed: SearchRunner = async (...round) => {
-    const result = await runSearch(...round);
+  const observe = (result: CheckResult) => {
     clock.observe(result.seconds);
     return result;
   };
@@ -65,7 +64,8 @@ export async function searchInRounds(
         if (round === results.length) onProgress?.(addProgress(results, progress, clock.seconds));
       },
     };
-    return searchFor(purposeOf(options), { ...options, signal }, configuration, own, runTimed);
+    const parent = { ...options, signal };
+    return searchFor(purposeOf(options), parent, configuration, own, runSearch).then(observe);
   }
 
   const combined = () => ({ ...combineRounds(results), seconds: clock.seconds });
