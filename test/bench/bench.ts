@@ -3,7 +3,7 @@ import { Command, Option } from 'commander';
 import { UsageError } from '../../checker/language/errors.ts';
 import { pluralise } from '../../checker/output/report/numbers.ts';
 import { checkOut, compare, HEADER, rowOf, together } from './against.ts';
-import { CASES } from './cases.ts';
+import { CASES, DOCUMENTED_CASES } from './cases.ts';
 import { DEEP_BUG_NAMES, measureDeepBugs } from './deep-bugs.ts';
 import { type Figures, writeFigures } from './figures.ts';
 import { measure } from './measure.ts';
@@ -190,6 +190,7 @@ async function measureAll(texts: readonly string[], runs: number): Promise<void>
 
 try {
   const texts = values.only ?? [''];
+  const benchmarks = values.write ? DOCUMENTED_CASES : texts;
   const [pairs = 1] = numbersIn('--pairs', values.pairs);
   if (values.parallel)
     await compareParallelSearches(casesWith(texts, PARALLEL_CASES), pairs, values);
@@ -198,8 +199,8 @@ try {
   else if (values.workers !== undefined)
     await measureWorkers(casesWith(texts, CASES), numbersIn('--workers', values.workers));
   else if (values.against !== undefined)
-    await compareAll(casesWith(texts, CASES), values.against, pairs);
-  else await measureAll(texts, pairs);
+    await compareAll(casesWith(benchmarks, CASES), values.against, pairs);
+  else await measureAll(benchmarks, pairs);
 } catch (error) {
   if (!(error instanceof UsageError || error instanceof PeerError)) throw error;
   console.error(error.message);

@@ -46,3 +46,19 @@ export const CASES: Readonly<Record<string, string>> = {
   'bakery, PlusCal style': `${MODELS}/bakery.ts`,
   'lock server, after an edit': EDITED_SPEC,
 };
+
+/** The cases in the manual's table of benchmarks. Each shows something that the others, and the comparison with TLC, do not. */
+export const DOCUMENTED_CASES: readonly string[] = [
+  'two-phase commit, 9 managers',
+  'two-phase commit, liveness',
+  'lock server, start-up',
+  'raft, default scopes',
+  'raft, 2 servers',
+  'raft, 3 servers',
+  'raft, 3 servers, no symmetry',
+  'raft, any network, 5 servers',
+  'redis lock, timers',
+  'Fast Paxos, 144 permutations',
+  'gossip, 720 permutations',
+  'bakery, PlusCal style',
+];

@@ -2,8 +2,6 @@ import { readFileSync, writeFileSync } from 'node:fs';
 import { availableParallelism, cpus, totalmem } from 'node:os';
 import { join } from 'node:path';
 import { pluralise } from '../../checker/output/report/numbers.ts';
-import { CASES } from './cases.ts';
-import { PEER_CASES } from './peers/cases.ts';
 import { HERE, type Usage } from './run.ts';
 
 const PAGE = join(HERE, 'docs/explanations/performance.md');
@@ -50,18 +48,16 @@ export function writeBlock(
 }
 
 /**
- * Replaces the table of benchmarks, which leaves out the cases that the comparison with TLC shows.
+ * Replaces the table of benchmarks.
  * @param runs how often each case was measured
  */
 export function writeFigures(
   rows: readonly (readonly [name: string, figures: Figures])[],
   runs: number,
 ): void {
-  const compared = Object.values(PEER_CASES).map(({ holds }) => holds);
-  const others = rows.filter(([name]) => !compared.some((args) => args === CASES[name]));
   writeBlock('figures', [
     headerOf(['case'], ['states', 'transitions', 'CPU seconds', 'memory (MB)']),
-    ...others.map(([name, row]) =>
+    ...rows.map(([name, row]) =>
       lineOf([
         name,
         row.states.toLocaleString('en'),
