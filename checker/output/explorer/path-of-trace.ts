@@ -10,7 +10,12 @@ import {
   type ModelExecution,
   statesOf,
 } from '../../search/trace/execution.ts';
-import { allStepsOf, type Trace, type TraceStep } from '../../search/trace/trace.ts';
+import {
+  allStepsOf,
+  countOtherDraws,
+  type Trace,
+  type TraceStep,
+} from '../../search/trace/trace.ts';
 import type { ExplorerPath } from './path.ts';
 
 /** Converts a saved trace to the transition indices by which the explorer opens it; undefined if the model cannot take its steps. */
@@ -37,7 +42,7 @@ export function pathOfTrace(configuration: Configuration, trace: Trace): Explore
     taken: length,
     shows: trace.property.name,
     loop: trace.loop,
-    otherDraws: trace.otherDraws && choices.slice(length),
+    otherDraws: countOtherDraws(trace) === undefined ? undefined : choices.slice(length),
   };
 }
 

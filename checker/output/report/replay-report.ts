@@ -1,5 +1,6 @@
 import type { ScheduleReplay } from '../../search/replay-schedule.ts';
 import type { ReplayMismatch, ReplayResult } from '../../search/trace/replay.ts';
+import { isCapped } from '../../search/trace/trace.ts';
 import type { Colours } from './colours.ts';
 import { wrapAfter, wrapLines } from './layout.ts';
 
@@ -43,6 +44,11 @@ function verdictLines(result: ReplayResult, ansi: Colours): readonly string[] {
     return [
       `${ansi.bold(ansi.green('confirmed'))}  The current model produces the same verdict and visible steps.`,
       'An earlier version of Holds wrote this trace of async code, so its hidden state was not compared.',
+    ];
+  if (result.verdict === 'confirmed' && isCapped(result.trace))
+    return [
+      `${ansi.bold(ansi.green('confirmed'))}  The current model produces the same cycle.`,
+      'The other draws were not saved, so only a check can tell whether luck helps now.',
     ];
   if (result.verdict === 'confirmed')
     return [`${ansi.bold(ansi.green('confirmed'))}  The current model produces the same trace.`];

@@ -11,18 +11,25 @@ import {
 } from './graph.ts';
 import { ShortestPaths } from './shortest-paths.ts';
 
+/** The most steps by which a cycle is extended. More would take seconds to replay, and megabytes to save. */
+const MAX_FURTHER_STEPS = 2000;
+
 /**
  * Extends a fair cycle of an end component until it is closed: every outcome of its draws is one of its own states. Such a loop is itself
  * an end component, so it proves the violation without the rest of the graph.
  * @param graph a graph in which the draws that can leave the component are avoided
+ * @returns undefined if that takes too many steps
  */
 export function closeLoop(
   graph: Graph,
   draws: Draws,
   fairness: FairnessConstraints,
   cycle: readonly number[],
-): readonly number[] {
-  const { moves, outcomes } = schedulerAround(graph, draws, fairness, cycle);
+): readonly number[] | undefined {
+  const maxLength = cycle.length + MAX_FURTHER_STEPS;
+  const scheduler = schedulerAround(graph, draws, fairness, cycle, maxLength);
+  if (scheduler === undefined) return undefined;
+  const { moves, outcomes } = scheduler;
   const targets = graph.targets.map((target, edge) => (outcomes.has(edge) ? target : AVOIDED));
   const paths = new ShortestPaths({ ...graph, targets });
   const loop: number[] = [];
@@ -38,19 +45,23 @@ export function closeLoop(
     follow(paths.pathFrom(endOf(graph, loop), anywhere, (edge) => moves.has(edge)));
   if (endOf(graph, loop) !== start)
     follow(paths.pathFrom(endOf(graph, loop), anywhere, (_, target) => target === start));
-  return loop;
+  return loop.length > maxLength ? undefined : loop;
 }
 
 const anywhere = () => true;
 
 const endOf = ({ targets }: Graph, path: readonly number[]): number => targets[path.at(-1)!]!;
 
-/** A fair scheduler that returns to a cycle after every other outcome: the transitions that its loop must take, and all that can happen. */
+/**
+ * A fair scheduler that returns to a cycle after every other outcome: the transitions that its loop must take, and all that can happen.
+ * @returns undefined once the loop must take more than `maxMoves` transitions
+ */
 function schedulerAround(
   graph: Graph,
   draws: Draws,
   fairness: FairnessConstraints,
   cycle: readonly number[],
+  maxMoves: number,
 ) {
   const { targets } = graph;
   const start = endOf(graph, cycle);
@@ -67,13 +78,18 @@ function schedulerAround(
   };
   const addPath = (source: number, isEnd: (edge: number, target: number) => boolean) =>
     add(source, paths.pathFrom(source, anywhere, isEnd));
+  const addReturn = (outcome: number) => {
+    // The replay can only confirm that a gap between rising numbers may grow if the loop makes it grow.
+    if (positionsMovedBy(graph, outcome) !== 0) moves.add(outcome);
+    const state = targets[outcome]!;
+    if (!states.has(state)) addPath(state, (_, target) => states.has(target));
+  };
   add(start, cycle);
   for (;;) {
     // The iteration also visits the outcomes that it adds.
     for (const edge of outcomes) {
-      // The replay can only confirm that a gap between rising numbers may grow if the loop makes it grow.
-      if (positionsMovedBy(graph, edge) !== 0) moves.add(edge);
-      if (!states.has(targets[edge]!)) addPath(targets[edge]!, (_, target) => states.has(target));
+      if (moves.size > maxMoves) return undefined;
+      addReturn(edge);
     }
     // A new state may enable a strongly fair class.
     counter.count(Int32Array.from(states), (edge) => moves.has(edge));

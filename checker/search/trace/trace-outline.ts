@@ -1,7 +1,7 @@
 import type { Configuration } from '../../language/spec/configuration.ts';
 import { changedSlots } from '../semantics/abstract-step.ts';
 import { type TraceConclusion, traceHeader } from './build-trace.ts';
-import { allStepsOf, type SearchPath, type Trace } from './trace.ts';
+import { allStepsOf, CAPPED, type SearchPath, type Trace } from './trace.ts';
 
 /**
  * Builds a reduced trace without running the model, so that a counterexample is not lost when the time limit has passed. It has the
@@ -25,6 +25,7 @@ export function buildTraceOutline(
     initial,
     steps: outlined.slice(0, path.steps.length),
     ...(otherDraws && { otherDraws: outlined.slice(path.steps.length) }),
+    ...(otherDraws?.length === 0 && CAPPED),
     ...(loop !== undefined && { loop }),
   };
 }
