@@ -39,7 +39,7 @@ const Term = rising('term');
 type Ask = { kind: 'ask'; term: Rising<'term'> };
 const { role, protocol, step, start, sendAll } = vocabulary<Ask, 'node', 'election'>();
 
-const wait = start('election', randomTicks(3, 6));
+const wait = start('election', randomTicks(1, 14));
 const candidate = role<Rising<'term'>>({
   initial: () => step(Term.first, wait),
   timers: {
@@ -49,25 +49,36 @@ const candidate = role<Rising<'term'>>({
   on: { ask: (_, { term }) => step(term) },
 });
 
-const elections = spec(
-  protocol({
-    name: 'elections',
-    roles: () => ({ node: { count: 3, role: candidate, symmetric: true } }),
-  }),
-  {
-    about: 'nobody ever votes',
-    synchronous: true,
-    rising: { term: 3 },
-    properties: [
-      eventually('one wins', () => false, { fairness: weak(anyStep, 'tick'), probability: 1 }),
-    ],
-  },
-);
+const sleeper = role<Rising<'term'>>({
+  initial: () => step(Term.first, wait),
+  timers: { election: (term) => step(term, wait) },
+});
 
-test.each(['bfs', 'dfs'])('%s caps a loop with symmetry and rising numbers', async (strategy) => {
-  const checked = await checkCommand(elections, '--details', '--strategy', strategy);
-  expect(checked.text).toContain('(6 permutations)');
+const elections = (count: number, node: typeof candidate) =>
+  spec(
+    protocol({
+      name: 'elections',
+      roles: () => ({ node: { count, role: node, symmetric: true } }),
+    }),
+    {
+      about: 'nobody ever votes',
+      synchronous: true,
+      rising: { term: 3 },
+      properties: [
+        eventually('one wins', () => false, { fairness: weak(anyStep, 'tick'), probability: 1 }),
+      ],
+    },
+  );
+
+test('a depth-first search caps a loop with rising numbers', async () => {
+  const checked = await checkCommand(elections(2, candidate), '--strategy=dfs');
   expect(traceFromJson(savedJson(checked))).toMatchObject({ ...CAPPED, rises: { term: 1 } });
+});
+
+test('a search with symmetry reduction caps a loop', async () => {
+  const checked = await checkCommand(elections(3, sleeper), '--details');
+  expect(checked.text).toContain('(6 permutations)');
+  expect(traceFromJson(savedJson(checked))).toMatchObject(CAPPED);
 });
 
 const WON = -1;
