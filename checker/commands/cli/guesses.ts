@@ -5,6 +5,12 @@ import { intendedName, suggestion, unknownName } from '../../language/suggestion
 import { commandLine } from '../../output/report/command-line.ts';
 import { groupBySection } from '../../output/report/spec-list.ts';
 import { isCount, processCountAdvice } from './guessed-setting.ts';
+import { TRACE_FORMATS } from './option-values.ts';
+
+/** The formats of a trace, written as options. */
+export const GUESSED_OUTPUTS: ReadonlyMap<string, string> = new Map(
+  TRACE_FORMATS.map((format) => [`--${format}`, `--output=${format}=FILE`]),
+);
 
 /** Options that `check` lacks, each with the one that it has instead. */
 export const GUESSED_OPTIONS: ReadonlyMap<string, string> = new Map([
@@ -18,6 +24,7 @@ export const GUESSED_OPTIONS: ReadonlyMap<string, string> = new Map([
   ['--timeout', '--max-seconds'],
   ['--threads', '--workers'],
   ['--verbose', '--details'],
+  ...GUESSED_OUTPUTS,
 ]);
 
 const listAdvice = (): string => `To list the specs, run: ${commandLine('check')}`;

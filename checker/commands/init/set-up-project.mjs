@@ -31,7 +31,8 @@ const CD = IS_WINDOWS ? 'pushd' : 'cd';
 
 const USAGE = `Usage: npm run init FOLDER
 
-Packs Holds into the project in that folder, installs it there, and adds an example. The folder may be new.`;
+Packs Holds into the project in that folder, installs it there, and adds an
+example. The folder may be new.`;
 
 /** Holds is a development tool, but the flag would move an entry that the project already has. */
 const sectionFlag = (project) => (sectionOf(readManifest(project), 'holds') ? '' : ' -D');

@@ -5,8 +5,7 @@ import type { Spec } from '../../language/spec/spec.ts';
 import { escapeInvisible } from '../../language/values/escape.ts';
 import { compareNaturally } from '../../language/values/sort-by-key.ts';
 import { executable } from './command-line.ts';
-import { clip, lineWidth, table } from './layout.ts';
-import { pluralise } from './numbers.ts';
+import { maxLength, wrapAfter } from './layout.ts';
 
 /** Groups specs by section, ordered by name with numbers in numeric order. Specs without a section come last, under an empty name. */
 export const groupBySection = <Item extends { readonly section?: string | undefined }>(
@@ -16,24 +15,24 @@ export const groupBySection = <Item extends { readonly section?: string | undefi
     ([a], [b]) => Number(a === '') - Number(b === '') || compareNaturally(a, b),
   );
 
-/** One line for each spec: its name, its number of variants and its description. Sections have headings, if there are several. */
+/** The name and description of each spec. Sections have headings, if there are several. */
 export function specList(specs: readonly Spec[]): string {
   if (specs.length === 0)
     return `There are no specs in specs/. To add an example: ${executable()} init\n`;
-  const rows = specs.map(({ name, variants, about }) => [
-    name,
-    pluralise(Object.keys(variants).length, 'variant'),
-    about,
-  ]);
   const sections = groupBySection(specs);
-  const lines = table(rows, [1]).map((line) => (sections.length > 1 ? `  ${line}` : line));
   return sections
-    .flatMap(([section, members]) => [
-      ...(sections.length > 1 ? ['', escapeInvisible(section || 'Other specs')] : []),
-      ...members.map((spec) => lines[specs.indexOf(spec)] ?? ''),
-    ])
-    .map((line) => `${clip(line.trimEnd(), lineWidth()).trimEnd()}\n`)
+    .flatMap(([section, members]) =>
+      sections.length > 1
+        ? ['', escapeInvisible(section || 'Other specs'), ...specLines(members, '  ')]
+        : specLines(members, ''),
+    )
+    .map((line) => `${line.trimEnd()}\n`)
     .join('');
+}
+
+function specLines(specs: readonly Spec[], indent: string): readonly string[] {
+  const width = maxLength(specs.map(({ name }) => name));
+  return specs.flatMap(({ name, about }) => wrapAfter(`${indent}${name.padEnd(width)}  `, about));
 }
 
 /** The list of specs for `--format json`. */

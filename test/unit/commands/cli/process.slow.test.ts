@@ -15,7 +15,7 @@ test('--version and JSON output give the version of package.json', async () => {
 test('the list of specs', async () => {
   const { code, out, err } = await started([]);
   expect({ code, err }).toEqual({ code: 0, err: '' });
-  expect(out).toMatch(/^ {2}raft +\d+ variants {2}/m);
+  expect(out).toMatch(/^ {2}raft +leader election /m);
 });
 
 test.each([

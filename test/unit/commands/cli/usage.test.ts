@@ -1,4 +1,5 @@
 import { expect, test } from 'vitest';
+import { COMMANDS } from '../../../../checker/commands/cli/options.ts';
 import { run } from './fake-io.ts';
 import { roomSpec, smallSpecs } from './small-specs.ts';
 
@@ -108,6 +109,9 @@ test.each([
   ['check room --format xml', '--format xml is invalid: expected text or json.'],
   ['check room --disk ', '--disk is empty: expected a folder name.'],
   ['check room --formt json', "Unknown option '--formt'. Did you mean --format?"],
+  ['check room --dot', "Unknown option '--dot'. Did you mean --output dot=FILE?"],
+  ['check room --svg a.svg', "Unknown option '--svg'. Did you mean --output svg=FILE?"],
+  ['replay a.json --dot', "Unknown option '--dot'. Did you mean --output dot=FILE?"],
   ['check room --zzzzzzzzzz', "Unknown option '--zzzzzzzzzz'. See --help."],
   ['check room --variant', "Option '--variant <name>' argument missing."],
   [
@@ -171,7 +175,13 @@ test('help goes to standard output and lists the exit codes', async () => {
   );
   expect(out).toContain('  npm run check NAME -- --set crash=1  add a fault\n');
   expect(out).toContain('130  interrupted');
-  expect(Math.max(...out.split('\n').map((line) => line.length))).toBeLessThanOrEqual(100);
+});
+
+test.each(['help', ...Object.keys(COMMANDS)])('%s --help fits 80 columns', async (command) => {
+  const { out } = await run([command, '--help'], smallSpecs);
+  expect(out.split('\n').filter(({ length }) => length > 80)).toEqual([]);
+  const inTerminal = await run([command, '--help'], smallSpecs, { isTerminal: true, columns: 80 });
+  expect(inTerminal.out).toBe(out);
 });
 
 test('help without a command names all commands', async () => {
@@ -192,14 +202,14 @@ test('the list groups specs by section, with numbers in numeric order', async ()
   expect((await run(['check'], specs)).out).toMatchInlineSnapshot(`
     "
     2 Reads
-      vacuous  0 variants  a witness that does not exist
+      vacuous  a witness that does not exist
 
     10 Locks
-      room      1 variant  a room for one guest at a time
-      endless  0 variants  a counter that never stops
+      room     a room for one guest at a time
+      endless  a counter that never stops
 
     Other specs
-      mild      1 variant  a variant that breaks nothing
+      mild  a variant that breaks nothing
     "
   `);
 });
@@ -208,11 +218,11 @@ test('without a name, every spec is listed on a line', async () => {
   const { code, out } = await run(['check'], smallSpecs);
   expect(code).toBe(0);
   expect(out).toMatchInlineSnapshot(`
-    "room      1 variant  a room for one guest at a time
-    mild      1 variant  a variant that breaks nothing
-    vacuous  0 variants  a witness that does not exist
-    endless  0 variants  a counter that never stops
-    faulty   0 variants  a date in a state
+    "room     a room for one guest at a time
+    mild     a variant that breaks nothing
+    vacuous  a witness that does not exist
+    endless  a counter that never stops
+    faulty   a date in a state
     "
   `);
 });

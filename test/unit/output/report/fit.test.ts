@@ -19,7 +19,7 @@ test.each([
   ['room --max-depth 1', /^ {2}INCONCLUSIVE/],
   ['room --all', /--update$/],
   ['--help', /interrupted$/],
-  ['', /^room/],
+  ['', /^ {6}\w.*time,$/],
 ])('check %s fits 80 columns', async (line, ending) => {
   const lines = stripVTControlCharacters((await check(line, 80)).out)
     .trimEnd()
