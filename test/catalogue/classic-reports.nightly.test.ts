@@ -12,7 +12,8 @@ test.each(['raft', 'paxos', 'two-phase-commit', 'fencing'])(
     const { out } = await ended(spawn(process.execPath, [...args, '--workers=1']));
     const lines = stripVTControlCharacters(out).split('\n');
     expect(lines.filter(({ length }) => length > 80)).toEqual([]);
-    expect(lines.length).toBeLessThanOrEqual(30);
+    expect(out).not.toMatch(/\d cell/);
+    expect(lines.length, out).toBeLessThanOrEqual(30);
     expect(lines.findLast(Boolean)).toContain(`HOLDS  ${name}, within these bounds`);
   },
 );

@@ -1,5 +1,5 @@
 import type { SearchOptions } from './result.ts';
-import type { StateProfile } from './state-parts.ts';
+import type { RunningProfile } from './state-parts.ts';
 import { isPartial } from './strategies.ts';
 
 /** The time after which a search counts as long, in seconds. */
@@ -14,11 +14,11 @@ const SAMPLE_SIZE = 2 ** 16;
  */
 export function withProfile(
   options: SearchOptions,
-  measure: (sampleSize: number) => StateProfile,
+  measure: (sampleSize: number) => RunningProfile,
 ): SearchOptions {
   const { onProgress, round } = options;
   if (onProgress === undefined || isPartial(round)) return options;
-  let profile: StateProfile | undefined;
+  let profile: RunningProfile | undefined;
   return {
     ...options,
     onProgress(progress) {

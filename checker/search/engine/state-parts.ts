@@ -36,6 +36,11 @@ export interface StateProfile {
   readonly readsEnvironment?: boolean | undefined;
 }
 
+/** The profile of a search that is still running. */
+export interface RunningProfile extends StateProfile {
+  readonly isNearlyDone: boolean;
+}
+
 /** The part that counts the notices that one process awaits about one peer. */
 export const NOTICES = 'pending disconnect notices';
 

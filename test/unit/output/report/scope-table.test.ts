@@ -34,8 +34,7 @@ test('each scope has a row with the settings in which the scopes differ', () => 
       many servers             10       4          1 loss, 2 crashes
       many ballots             3        6          1 loss, 2 crashes
 
-      Unless noted: quorum = majority, stale = false, fifo network, inFlight ≤ 5. Crashes allow
-      restarts."
+      Unless noted: quorum = majority, stale = false, fifo network, inFlight ≤ 5."
   `);
 });
 
@@ -57,7 +56,7 @@ test('faults and the settings that get no column end the row', () => {
       quiet                                  2        2         none; maxBallot ≤ 3
 
       Unless noted: quorum = majority, fifo network, maxBallot ≤ 4. "Unlimited" covers message loss,
-      duplication, partitions, pauses and crashes. Crashes allow restarts."
+      duplication, partitions, pauses and crashes."
   `);
 });
 
@@ -105,9 +104,9 @@ test('a long pass counts its last properties, so that it fits in 30 lines', () =
   expect(report.split('\n')).toHaveLength(30);
   expect(report.match(/^ {2}[✓!] .*/gm)?.slice(-3)).toMatchInlineSnapshot(`
     [
-      "  ✓ property 10",
+      "  ✓ property 11",
       "  ! property 19 (holds vacuously)",
-      "  ✓ 9 more properties",
+      "  ✓ 8 more properties",
     ]
   `);
   expect(reportOf(scopes, true)).toContain('property 20');
@@ -145,4 +144,10 @@ test.each([
   expect(out).toContain('symmetry reduced (up to 6 permutations)');
   // One counter has 5 values. Three have 125, which form 35 multisets.
   expect(out).toContain('40 states after symmetry reduction, 130 without it');
+});
+
+test('only the details say that crashes allow restarts', () => {
+  const scopes = [1, 2].map((crash) => scope(`${crash} crashes`, { crash, restart: crash }));
+  expect(reportOf(scopes, true)).toMatch(/Crashes\s+allow\s+restarts/);
+  expect(reportOf(scopes)).not.toContain('Crashes');
 });

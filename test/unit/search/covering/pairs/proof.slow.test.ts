@@ -16,7 +16,7 @@ import {
 import type { ProtocolSubject } from '../../../../../checker/language/model/subject.ts';
 import { Cell } from '../../../../../checker/search/covering/pairs/cell.ts';
 import { tuning } from '../../../../../checker/search/covering/tuning.ts';
-import { checkCommand } from '../../../commands/cli/fake-io.ts';
+import { checkCommand, run } from '../../../commands/cli/fake-io.ts';
 
 type Message = { readonly kind: 'go' | 'done' };
 const { role, protocol, step, send, sendAll } = vocabulary<Message, 'node'>();
@@ -155,6 +155,15 @@ test('the report names the method, and counts cells', async () => {
   expect(text).toContain('search pair proof');
   expect(text).toContain('explored 1 cell ');
   expect(text).not.toContain('covering state');
+});
+
+test.each(['', '--all --update'])('a pass of check %s counts no cells', async (options) => {
+  const proved = { ...twoOfThree([notAll]), scopes: { one: {}, two: { crash: 1 } } };
+  const line = `check ${proved.name} ${options}`.trim().split(' ');
+  const { code, out, err } = await run(line, [proved], { isTerminal: true });
+  expect(code).toBe(0);
+  expect(out + err).toContain('pair proof');
+  expect(out + err).not.toMatch(/\d cell/);
 });
 
 test('the audit notices a pair with a message that the proof has lost', async () => {
