@@ -27,7 +27,7 @@ interface SpecCheckOptions extends Omit<SearchOptions, 'strategy' | 'seed'> {
   readonly hasTimeBudget?: boolean;
   /** Whether the runner accepts a search before the previous one has ended. */
   readonly isParallel?: boolean;
-  /** The spec whose variants may show that a property is not vacuous, and the runner for their searches. */
+  /** The spec whose variants may show that a property is not vacuous, and the runner for their searches. Marking needless faults requires it too. */
   readonly variants?:
     | (Pick<VariantSource, 'spec' | 'savedTraceOf'> & { readonly runSearch?: SearchRunner })
     | undefined;
@@ -74,7 +74,11 @@ export async function checkSpec(
   }
   const deadline = new Deadline(remainingLimits(limits, results).seconds, signal);
   const tested = await withVariantEvidence(configurations, results, { ...options, variants });
-  const combined = await combineScopeResults(configurations, tested, keepGoing, deadline);
+  const combined = await combineScopeResults(configurations, tested, {
+    spec: variants?.spec,
+    keepGoing,
+    deadline,
+  });
   finished.abort(RESULT_NOT_NEEDED);
   return {
     ...combined,

@@ -3,7 +3,7 @@
 import { groupBy } from '../../language/collections.ts';
 import { ARROW_HEAD, type ChartLayout, SELF_ARROW_WIDTH } from './chart-layout.ts';
 import type { IncomingArrow } from './chart-rows.ts';
-import { CROSS, TITLE } from './chart-style.ts';
+import { CROSS, markerColour, TITLE } from './chart-style.ts';
 import { type Box, boxAt, type Diagram, PADDING, type Point, type Polyline } from './diagram.ts';
 import { type Arrow, endsInGutter, isToSelf } from './message-arrows.ts';
 import { heightOf, paragraph } from './text.ts';
@@ -37,16 +37,16 @@ export function drawArrows(
     group.map((arrow, index) => {
       const points = routeIntoGutter(arrow, layout, (index + 1) / (group.length + 1));
       const to = arrow.endsAt === 'side effect' ? `${arrow.toStep}_lost` : 'on';
-      return lineOf(arrow, points, `${to}_${index + 1}`);
+      return { arrow, line: lineOf(arrow, points, `${to}_${index + 1}`) };
     }),
   );
   const crosses = inGutters
-    .filter(({ arrow }) => !arrow)
-    .map(({ name, points }) => drawMarker(`cross_${name}`, points.at(-1)!, true));
+    .filter(({ arrow }) => arrow.endsAt === 'side effect')
+    .map(({ arrow, line }) => drawMarker(`cross_${line.name}`, line.points.at(-1)!, arrow, layout));
   return {
     lines: [
       ...allIncoming.map(({ arrow }) => lineOf(arrow, routeArrow(arrow, layout), arrow.toStep)),
-      ...inGutters,
+      ...inGutters.map(({ line }) => line),
     ],
     boxes: [...allIncoming.flatMap((incoming) => drawLabels(incoming, layout)), ...crosses],
   };
@@ -142,16 +142,20 @@ function drawLabels(incoming: IncomingArrow, layout: ChartLayout): readonly Box[
   });
   if (!endsAtMarker(arrow)) return boxes;
   const centre = markerAt(arrow, arrow.toStep, layout);
-  return [...boxes, drawMarker(`mark_${arrow.toStep}`, centre, arrow.endsAt === 'loss')];
+  return [...boxes, drawMarker(`mark_${arrow.toStep}`, centre, arrow, layout)];
 }
 
 /** A cross for a loss, `×2` for a duplication. */
-const drawMarker = (name: string, centre: Point, isLoss: boolean): Box => ({
-  name,
-  centre,
-  width: 2 * HALF_MARKER + 2,
-  height: 2 * HALF_MARKER,
-  align: 'centre',
-  text: [paragraph(isLoss ? '×' : '×2', isLoss ? CROSS : TITLE, 40)],
-  style: isLoss ? undefined : { fill: '#FFFFFF', border: CROSS.colour },
-});
+function drawMarker(name: string, centre: Point, arrow: Arrow, { rows }: ChartLayout): Box {
+  const isLoss = arrow.endsAt !== 'duplication';
+  const colour = markerColour(rows[arrow.toStep - 1]!.step);
+  return {
+    name,
+    centre,
+    width: 2 * HALF_MARKER + 2,
+    height: 2 * HALF_MARKER,
+    align: 'centre',
+    text: [paragraph(isLoss ? '×' : '×2', isLoss ? { ...CROSS, colour } : TITLE, 40)],
+    style: isLoss ? undefined : { fill: '#FFFFFF', border: colour },
+  };
+}

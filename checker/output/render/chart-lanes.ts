@@ -111,6 +111,9 @@ function initialStateText(
   ];
 }
 
+/** A longer value of a final state is abbreviated. */
+const MAX_FINAL_LENGTH = 150;
+
 /** The state of each of some lanes after the last step, one field to a line. The lanes of time and of an adversary have none. */
 export function finalStates(
   trace: Trace,
@@ -120,7 +123,8 @@ export function finalStates(
   const state = { ...trace.initial };
   for (const { meanwhile, changed } of trace.steps) Object.assign(state, meanwhile, changed);
   const actors = actorsOf(trace);
-  const linesOf = (fields: StateJson) => fieldLines(fields, width).flatMap(({ lines }) => lines);
+  const linesOf = (fields: StateJson) =>
+    fieldLines(fields, width, MAX_FINAL_LENGTH).flatMap(({ lines }) => lines);
   return lanes.map((lane) => {
     if (trace.processes.length === 0)
       return linesOf(
@@ -165,7 +169,11 @@ function processStateText(
 }
 
 /** Each field of an initial state, in about three lines. The fields of a record are listed one by one: `orders.settled = 0`. */
-const fieldLines = (fields: StateJson, width: number): readonly Paragraph[] =>
+const fieldLines = (
+  fields: StateJson,
+  width: number,
+  maxLength = Math.max(90, width / 2),
+): readonly Paragraph[] =>
   Object.entries(fields)
     .flatMap(([name, json]) => {
       const shape = decodeJson(json);
@@ -175,5 +183,5 @@ const fieldLines = (fields: StateJson, width: number): readonly Paragraph[] =>
         : entries.map(([entry, value]) => [`${name}.${entry}`, value] as const);
     })
     .map(([name, json]) =>
-      paragraph(`${name} = ${formatAbbreviated(json, Math.max(90, width / 2))}`, CHANGE, width),
+      paragraph(`${name} = ${formatAbbreviated(json, maxLength)}`, CHANGE, width),
     );

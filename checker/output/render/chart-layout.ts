@@ -19,7 +19,7 @@ interface Gutter {
   readonly slantRight: number;
 }
 
-/** The positions of lanes and rows, in points. */
+/** The positions of lanes and rows, in pixels. */
 export interface ChartLayout {
   readonly rows: readonly ChartRow[];
   readonly lanes: readonly Lane[];

@@ -95,7 +95,7 @@ function buildCells(step: DisplayStep, lane: number, last: number, width: number
   const changes = (lines: readonly string[]) => lines.map((line) => paragraph(line, CHANGE, width));
   const cells: Cell[] = [];
   if (!isMarker && !isNoOp)
-    cells.push({ name: 'step', lane, text: stepText(step, width), style: stepStyle(transition) });
+    cells.push({ name: 'step', lane, text: stepText(step, width), style: stepStyle(step) });
   const lines = textsOf(linesOf(step), 'read', 'shared');
   const accesses = changes(lines.length === 0 && reads !== undefined ? [`read ${reads}`] : lines);
   // A step without an actor is itself in the lane of the shared fields.

@@ -2,10 +2,10 @@
 
 import { heightOf, type Paragraph } from './text.ts';
 
-/** Space between the sides of a box and its text, in points. */
+/** Space between the sides of a box and its text, in pixels. */
 export const PADDING = 7;
 
-/** Space above and below the text of a box, in points. */
+/** Space above and below the text of a box, in pixels. */
 export const INSET = 6;
 
 export interface Point {

@@ -6,8 +6,12 @@ export type Graphviz = (dot: string) => Promise<string>;
 /** Renders DOT source as SVG. Deterministic, byte for byte. */
 export async function dotToSvg(dot: string, graphviz: Graphviz): Promise<string> {
   const characters = [...new Set(dot.match(UNMEASURED))];
-  return shrinkText(decode(await graphviz(encode(dot, characters)), characters));
+  return inPixels(shrinkText(decode(await graphviz(encode(dot, characters)), characters)));
 }
+
+/** Graphviz gives the size in points, which a browser enlarges by a third. */
+const inPixels = (svg: string): string =>
+  svg.replace(/<svg width="(\d+)pt" height="(\d+)pt"/, '<svg width="$1" height="$2"');
 
 /** Graphviz sizes its boxes for Helvetica. The text must also fit in DejaVu Sans, which is wider and often replaces it on Linux. */
 const shrinkText = (svg: string): string =>

@@ -120,7 +120,7 @@ function drawGlobalLine(
     {
       name: `all_${step.number}`,
       points: ends.map((x) => ({ x, y })),
-      colour: stepStyle(step.transition).border,
+      colour: stepStyle(step).border,
       style: 'dashed',
       thickness: 1,
       arrow: false,
@@ -194,7 +194,7 @@ function drawLifelines(
 ): readonly Polyline[] {
   return layout.lanes.flatMap(({ left, right }, lane) => {
     const changes = rows.flatMap((row, index) => {
-      const style = lifelineAfter(row.step.transition);
+      const style = lifelineAfter(row.step);
       if (row.lane !== lane || style === undefined) return [];
       return [{ y: layout.tops[index]! + row.height / 2, style }];
     });

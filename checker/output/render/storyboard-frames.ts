@@ -6,7 +6,7 @@
 import { filterEntries, sumOf } from '../../language/collections.ts';
 import type { StoryboardPart } from '../../language/spec/storyboard.ts';
 import { type DisplayStep, displayStepsOf } from '../../search/trace/display-steps.ts';
-import { describeFrames } from '../../search/trace/key-steps.ts';
+import { describeFrames, shownFrames } from '../../search/trace/key-steps.ts';
 import { describeReads } from '../../search/trace/shared-reads.ts';
 import type { StoryboardFrame, Trace } from '../../search/trace/trace.ts';
 import {
@@ -59,7 +59,7 @@ export function drawStoryboard(
   chartWidth: number,
   maxScale: number,
 ): Drawing {
-  const frames = dropEmptyRows(trace.frames ?? []);
+  const frames = dropEmptyRows(shownFrames(trace));
   const names = Math.max(0, ...frames.flatMap(({ shows }) => Object.keys(shows)).map(nameWidth));
   const rows = frames.flatMap(({ shows }) => Object.values(shows));
   const badges = Math.max(0, ...rows.map(badgesWidth));

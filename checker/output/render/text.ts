@@ -3,7 +3,7 @@
 import { sumOf } from '../../language/collections.ts';
 import { escapeInvisible } from '../../language/values/escape.ts';
 
-/** A font. The size is in points. */
+/** A font. The size is in pixels. */
 export interface TextStyle {
   readonly size: number;
   readonly colour: string;

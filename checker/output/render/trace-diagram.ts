@@ -46,7 +46,7 @@ import {
 
 const MIN_WIDTH = 460;
 
-/** The area of a diagram that a browser shows on a screen of 1366 × 768 pixels, in points and without the margins. */
+/** The area of a diagram that a browser shows even on a screen of 1024 × 768 pixels, without the margins. */
 const SCREEN = { width: 965, height: 550 };
 
 /** Draws a trace. Unless its chart fits on the first screen, a storyboard comes first, with the verdict below it. */

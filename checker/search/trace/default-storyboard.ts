@@ -187,7 +187,7 @@ export const describeImportance = (trace: Trace): string =>
   `Key steps are the last changes to what the property reads, then faults, broken rules and stale reads, then the steps that led to these.${causeCaveat(trace)}`;
 
 /**
- * The steps that have an effect, the most important first: the last step, the step that makes the property false, and the last
+ * The needed steps that have an effect, the most important first: the last step, the step that makes the property false, and the last
  * change of what the property reads; then the last wrong result of a variant's rule, the first dropped
  * message or closed connection, and a stale read; then the steps that explain these, and the first wrong result; then faults, certificates,
  * the spec's own key steps (`frames`), the sending of the last step's message, and
@@ -199,6 +199,7 @@ export function stepsByImportance(
   histories: readonly FieldHistory[],
 ): readonly DisplayStep[] {
   const readFields = histories.filter(({ isRead }) => isRead);
+  const needed = steps.filter(({ isNeedless }) => !isNeedless);
   const faultySteps = steps.filter(({ wrongResults }) => wrongResults.length > 0);
   const [firstFaulty, lastFaulty] = [faultySteps[0], faultySteps.at(-1)];
   const decisive = new Set([
@@ -208,7 +209,7 @@ export function stepsByImportance(
     ...frames.map(({ step }) => step),
     ...readFields.flatMap((field) => decisiveChanges(field, loop)),
   ]);
-  const drop = steps.find(
+  const drop = needed.find(
     ({ transition: { kind }, networkChanges }) =>
       kind === 'loss' || kind === 'discard' || (kind !== 'tick' && networkChanges.length > 0),
   );
@@ -219,7 +220,7 @@ export function stepsByImportance(
       steps.findLast((step) => step.lane === stale.lane && step.sharedReads.some(isShown))?.number,
     ...(lastFaulty?.sharedReads.map(({ since }) => since) ?? []),
   ];
-  const lastChange = steps.findLast(({ number }) =>
+  const lastChange = needed.findLast(({ number }) =>
     readFields.some(({ changes }) => changes.has(number)),
   );
   const falsifying = saved.findIndex(({ falsifies }) => falsifies) + 1;
@@ -241,7 +242,7 @@ export function stepsByImportance(
   });
   // A step is caused by the step that sent its message and, less directly, by the previous step of its process.
   const laterRanks = new Map<string | undefined, number>();
-  for (const { number, lane, received } of steps.toReversed()) {
+  for (const { number, lane, received } of needed.toReversed()) {
     const rank = Math.min(ranks[number - 1]!, (laterRanks.get(lane) ?? Infinity) + 2);
     ranks[number - 1] = rank;
     laterRanks.set(lane, Math.max(rank, 1));
@@ -249,7 +250,7 @@ export function stepsByImportance(
     if (sender >= 0 && sender < number)
       ranks[sender] = Math.min(ranks[sender]!, Math.max(rank, 1) + 1);
   }
-  return steps
+  return needed
     .filter(({ isNoOp }) => !isNoOp)
     .sort((a, b) => ranks[a.number - 1]! - ranks[b.number - 1]! || b.number - a.number);
 }

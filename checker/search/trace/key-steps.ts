@@ -1,6 +1,6 @@
 /** Chooses the steps of a long trace that get a frame in its storyboard, the summary that precedes the full trace. */
 
-import type { Trace } from './trace.ts';
+import { isNeedless, type StoryboardFrame, type Trace } from './trace.ts';
 
 /** Traces of up to this many steps need no storyboard. */
 const MAX_SHORT_STEPS = 8;
@@ -43,5 +43,9 @@ export function selectKeySteps<Step extends Candidate>(
     .slice(0, MAX_FRAMES)
     .toSorted((a, b) => a.step - b.step);
 }
+
+/** The saved frames without those of needless steps. */
+export const shownFrames = (trace: Trace): readonly StoryboardFrame[] =>
+  (trace.frames ?? []).filter(({ step }) => !isNeedless(trace, step));
 
 export const isLong = ({ length }: readonly unknown[]): boolean => length > MAX_SHORT_STEPS;

@@ -13,6 +13,7 @@ export interface StepLine {
    * `rest` of a multicast equals such a message, but is still in flight. The other kinds are named after the members of `DisplayStep`.
    */
   readonly kind:
+    | 'needless'
     | 'no effect'
     | 'read'
     | 'change'
@@ -31,6 +32,7 @@ export function linesOf(step: DisplayStep): readonly StepLine[] {
   const lines = (kind: StepLine['kind'], texts: readonly string[]) =>
     texts.map((text) => ({ kind, text }));
   return [
+    ...lines('needless', step.needlessNote ? [step.needlessNote] : []),
     ...lines('no effect', step.isIgnored ? ['no effect'] : []),
     ...lines('read', describeReads(step.sharedReads)),
     ...lines('change', step.changes),
@@ -47,7 +49,8 @@ export function linesOf(step: DisplayStep): readonly StepLine[] {
 export function briefLinesOf(step: DisplayStep): readonly StepLine[] {
   const lines = linesOf(step);
   const isOnlyReplying =
-    step.received !== undefined && lines.every(({ kind }) => MESSAGE_KINDS.includes(kind));
+    step.received !== undefined &&
+    lines.every(({ kind }) => kind === 'needless' || MESSAGE_KINDS.includes(kind));
   return isOnlyReplying ? lines : lines.filter(({ kind }) => kind !== 'arrow' && kind !== 'rest');
 }
 

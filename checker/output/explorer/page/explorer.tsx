@@ -6,7 +6,8 @@ import { thrownMessage } from '../../../language/errors.ts';
 import type { Spec } from '../../../language/spec/spec.ts';
 import { isWitness } from '../../../search/semantics/evaluate-predicate.ts';
 import { displayStepsOf } from '../../../search/trace/display-steps.ts';
-import { describeFrames } from '../../../search/trace/key-steps.ts';
+import { describeFrames, shownFrames } from '../../../search/trace/key-steps.ts';
+import { markNeedlessFaults } from '../../../search/trace/needless-faults.ts';
 import { describeEnding, describeFairness, reasonSummary } from '../../../search/trace/phrases.ts';
 import { blockedToText } from '../../render/blocked-text.ts';
 import { describeVariant, numberingNote, verdictLine } from '../../render/heading.ts';
@@ -83,11 +84,14 @@ type PanesProps = Navigation & ReplayedPath & { data: PageData; notify: (text: s
  * user builds a trace, and give way to the diagram once it ends in a violation or a witness.
  */
 function Panes(props: PanesProps): JSX.Element {
-  const { nodes, problem, path, navigate, data, notify } = props;
+  const { spec, nodes, problem, path, navigate, data, notify } = props;
   const end = nodes[nodes.length - 1]!;
   const node = nodes[path.taken] ?? end;
   const { shows, loop, otherDraws } = path;
-  const trace = useMemo(() => traceOfPath(end, path), [end, shows, loop, otherDraws?.join()]);
+  const trace = useMemo(
+    () => markNeedlessFaults(traceOfPath(end, path), spec),
+    [end, shows, loop, otherDraws?.join()],
+  );
   useKeys(path, node, navigate);
   useEffect(() => {
     for (const element of document.querySelectorAll('[aria-current=true]'))
@@ -172,7 +176,7 @@ function Milestones({ trace, path, navigate }: PaneProps): JSX.Element {
   const steps = displayStepsOf(trace);
   return (
     <nav class="milestones" aria-label="Milestones">
-      {(trace.frames ?? []).map((frame) => (
+      {shownFrames(trace).map((frame) => (
         <button key={frame.step} type="button" onClick={() => navigate(stepTo(path, frame.step))}>
           {frameHeading(frame, steps[frame.step - 1]!)}
         </button>

@@ -8,7 +8,7 @@ import { joinNames } from '../../../language/values/format.ts';
 import { attemptedStep } from '../../semantics/transition.ts';
 import type { Successor } from '../../semantics/transition-system.ts';
 import { describeOverride } from '../phrases.ts';
-import type { Interruption, Trace, TraceStep } from '../trace.ts';
+import { type Interruption, isNeedless, type Trace, type TraceStep } from '../trace.ts';
 import { overrideJsons } from './overrides.ts';
 
 /** Undefined unless the step is a torn write. */
@@ -56,9 +56,13 @@ export function describeInterruption(step: TraceStep): readonly string[] {
  * Names the torn writes of a counterexample that left fields unwritten, and the orders that exclude the last one. An earlier one may be
  * a fault that the design is meant to recover from.
  */
-export function tornWriteAdvice({ property, steps, writeOrder = {} }: Trace): readonly string[] {
+export function tornWriteAdvice(trace: Trace): readonly string[] {
+  const { property, steps, writeOrder = {} } = trace;
   const all = steps.flatMap(({ transition, interrupted }, index) =>
-    'during' in transition && interrupted && transition.unwritten.length > 0
+    'during' in transition &&
+    interrupted &&
+    transition.unwritten.length > 0 &&
+    !isNeedless(trace, index + 1)
       ? { ...transition, role: interrupted.role, number: index + 1 }
       : [],
   );

@@ -65,7 +65,7 @@ test('a long field of a message keeps its beginning', async () => {
 
 test('a stale read is a key step, has a row in the storyboard, and a dashed arrow', async () => {
   const trace = await traceOf(staleRead);
-  expect(causeToText(trace, Infinity)).toMatchInlineSnapshot(`
+  expect(causeToText(trace, true)).toMatchInlineSnapshot(`
     "  the condition is false with files {24 members, such as writer-2-9}, total 1, commits 2
 
     Key steps:
@@ -123,7 +123,7 @@ test('a change to the entry of another actor makes no read stale', async () => {
 test('the key steps of a cycle include the crash, and the steps that make the property false', async () => {
   const trace = await traceOf(fastRestartSpec);
   expect(traceToText(trace)).toMatch(/node-\d is down and misses ping/);
-  expect(causeToText(trace, Infinity)).toMatchInlineSnapshot(`
+  expect(causeToText(trace, true)).toMatchInlineSnapshot(`
     "  the condition is false infinitely often for node-1 (after step 12: node-1 {peer dead})
       The execution is fair: the system keeps taking steps.
 

@@ -17,5 +17,6 @@ test('the diagram, its storyboard and the graph give a thick border to the same 
 });
 
 test('the sender names a message that has not arrived, also if others have received it', () => {
-  expect(traceToDot(trace)).toMatch(/sends prepare \{ballot \d\} to acceptor-3 \(has not/);
+  const unwrapped = traceToDot(trace).replaceAll(/\\l" \+\s+" +/g, ' ');
+  expect(unwrapped).toMatch(/sends prepare \{ballot \d\} to acceptor-3 \(has not/);
 });

@@ -121,7 +121,7 @@ test.each([
     const views = statesOf(execution).map((state) => execution.system.view(state).view);
     const [text, keySteps, dot] = [
       executionToText(trace),
-      causeToText(trace, Infinity),
+      causeToText(trace, true),
       traceToDot(trace),
     ];
     for (let number = 1; number < views.length; number++) {

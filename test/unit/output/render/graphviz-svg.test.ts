@@ -15,3 +15,7 @@ test('many different characters are unchanged', async () => {
 test('invalid Graphviz source is rejected', async () => {
   await expect(svgOf('digraph {')).rejects.toThrow(/syntax error/);
 });
+
+test('the size is in pixels', async () => {
+  expect(await svgOf('digraph { a }')).toMatch(/<svg width="\d+" height="\d+"/);
+});

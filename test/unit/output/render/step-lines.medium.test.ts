@@ -137,7 +137,7 @@ test('key steps have no colour, and each view names their rule', async () => {
     Array(5).fill('class="key", penwidth=2, label='),
   );
   const rule = 'Key steps are the last changes to what the property reads';
-  for (const text of [dot, causeToText(trace, Infinity)]) expect(text).toContain(rule);
+  for (const text of [dot, causeToText(trace, true)]) expect(text).toContain(rule);
   expect(textsIn(drawStoryboardTable(trace, 0, 965, 100), 'rule_1').join()).toContain(rule);
 });
 
@@ -267,7 +267,7 @@ describe('with probability 1', () => {
       textsIn(charts.diagram, 'verdict').join(''),
     ])
       expect(plain(view)).toContain(plain(explanation));
-    expect(dot + causeToText(trace, Infinity)).not.toContain('Key steps');
+    expect(dot + causeToText(trace, true)).not.toContain('Key steps');
   });
 
   test('the explorer keeps the other draws when the model is reloaded', async () => {

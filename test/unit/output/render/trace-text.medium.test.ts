@@ -88,7 +88,7 @@ test('a counterexample of up to 25 steps fits on a screen of 100 columns and 50 
     const lines = wrapLines(traceToText(trace));
     return lines.length + ABOVE > 50 || lines.some(({ length }) => length > WIDTH);
   });
-  // The exceptions need further rows to show all their reads, writes and messages. Their key steps are repeated below the verdict.
+  // The exceptions need further rows to show all their reads, writes and messages.
   expect(tooLarge.map(({ spec, variant }) => `${spec} ${variant}`)).toEqual([
     'multi-paxos fills-what-is-no-gap',
     'multi-paxos forgets-its-ballot',
@@ -108,7 +108,7 @@ test('a counterexample of up to 25 steps fits on a screen of 100 columns and 50 
 
 test("the key steps of Raft's torn write include the second vote", () => {
   const json = readFileSync('counterexamples/raft/vote-written-before-the-term.json', 'utf8');
-  expect(causeToText(traceFromJson(json), Infinity)).toMatch(
+  expect(causeToText(traceFromJson(json), true)).toMatch(
     /receives requestVote.*\s+votedFor none → server/,
   );
 });

@@ -122,3 +122,21 @@ test('in a terminal, a violation ends with its property, its reason and the verd
     '  VIOLATED  stairs',
   ]);
 });
+
+test.each([
+  [12, 1],
+  [13, 2],
+])('a trace of %i steps prints its last step and its verdict %i time(s)', async (length, times) => {
+  const define = () =>
+    behaviour(
+      { at: 0, text: '' },
+      { write: ({ at }) => ({ at: at + 1, text: `${at} `.repeat(20) }) },
+    );
+  const wordy = spec(system({ name: 'wordy', define }), {
+    about: 'steps of several lines',
+    properties: [invariant('short', ({ at }) => at < length)],
+  });
+  const { out } = await run(['check', 'wordy'], [wordy], { isTerminal: true, columns: 80 });
+  expect(out.match(new RegExp(`${length}  write`, 'g'))).toHaveLength(times);
+  expect(out.match(/VIOLATED/g)).toHaveLength(times);
+});

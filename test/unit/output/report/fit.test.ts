@@ -15,7 +15,7 @@ const check = (line: string, columns: number, isTerminal = true) =>
 test.each([
   ['room', /^ {2}HOLDS {2}room, within these bounds/],
   ['room --details', /^ {2}HOLDS/],
-  ['room --variant unlocked', /^ {2}VIOLATED/],
+  ['room --variant unlocked', /unlocked\.dot$/],
   ['room --max-depth 1', /^ {2}INCONCLUSIVE/],
   ['room --all', /--update$/],
   ['--help', /interrupted$/],

@@ -60,5 +60,5 @@ test.each([
   const properties = passing.properties.filter(({ name }) => name === property);
   const { trace } = (await check({ ...passing, properties })).counterexample!;
   expect(trace.frames?.map(({ step }) => step)).toEqual([number, 12]);
-  expect(causeToText({ ...trace, frames: [] }, Infinity)).toContain(`   ${number}  up`);
+  expect(causeToText({ ...trace, frames: [] }, true)).toContain(`   ${number}  up`);
 });

@@ -4,9 +4,11 @@ import fc from 'fast-check';
 import { renderGraphFromSource } from 'graphviz-cli';
 import { expect, test } from 'vitest';
 import { traceToDot } from '../../../../../checker/output/render/formats/dot.ts';
+import { dotToSvg } from '../../../../../checker/output/render/graphviz-svg.ts';
 import { traceFromJson } from '../../../../../checker/output/render/trace-json.ts';
 import type { Trace } from '../../../../../checker/search/trace/trace.ts';
 import { graphviz } from '../graphviz.ts';
+import { traceToSvg } from '../trace-to-svg.ts';
 import { everyFault, exclusion, gossipTrace, lostCount } from '../traces.ts';
 
 /** The part of Graphviz's JSON output that the tests read. Only nodes have a position. */
@@ -88,6 +90,16 @@ test('arrows name their messages, and the final states follow the last step', as
   ]);
   const last = nodes.find(({ name }) => name === 'step8')!;
   for (const { y } of nodesOf('final')) expect(y).toBeLessThan(last.y);
+});
+
+test('both pictures of Paxos fit a screen, and the graph opens with the property', async () => {
+  const trace = committed('paxos/ignores-the-accepted-value');
+  const graph = await dotToSvg(traceToDot(trace), graphviz);
+  expect(/[^>]+(?=<\/text>)/.exec(graph)?.[0]).toBe(
+    'Violated: at most one value is chosen (Agreement)',
+  );
+  for (const svg of [graph, traceToSvg(trace)])
+    expect(Number(/<svg[^>]* width="(.*?)"/.exec(svg)?.[1])).toBeLessThanOrEqual(1440);
 });
 
 test('a step that throws follows the others', async () => {
