@@ -7,6 +7,7 @@ import {
   reachableStep,
   type Spec,
   spec,
+  stepInvariant,
   weak,
 } from '../checker/index.ts';
 import { bully } from '../models/bully.ts';
@@ -30,23 +31,43 @@ export const bullySpec: Spec = spec(bully, {
       },
     ),
     // A higher node that has restarted holds an election first.
-    invariant('a leader is the highest node that is up', ({ node }, { isUp, faults }) => {
-      const up = node.filter((_, id) => isUp(id));
-      const wrong = up.butLast().findKey(({ at }) => at === 'leading');
-      return (
-        wrong === undefined ||
-        faults.restart > 0 ||
-        because(`${wrong} leads, and a higher node is up`)
-      );
-    }),
+    invariant(
+      'a leader is the highest node that is up, until a node restarts',
+      ({ node }, { isUp, faults }) => {
+        const up = node.filter((_, id) => isUp(id));
+        const wrong = up.butLast().findKey(({ at }) => at === 'leading');
+        return (
+          wrong === undefined ||
+          faults.restart > 0 ||
+          because(`${wrong} leads, and a higher node is up`)
+        );
+      },
+    ),
     // A leader that gives way to a restarted node is followed until all have heard of that.
     invariant(
-      'a node follows only one that leads, or has crashed',
+      'a node follows only one that leads, or has crashed, until a node restarts',
       ({ node }, { isUp, faults }) =>
         faults.restart > 0 ||
         node.every(
           ({ leader }) => leader === null || !isUp(leader) || node.get(leader)?.at === 'leading',
         ),
+    ),
+    // These two limit the confusion after a restart.
+    stepInvariant(
+      'a node that restarts holds an election, and follows no old leader',
+      eachStep(
+        'node',
+        (_, { at, leader }, { kind }) => kind !== 'restart' || (at === 'asking' && leader === null),
+      ),
+    ),
+    invariant(
+      'once no node lacks a leader and all messages have arrived, only the highest node that is up leads',
+      ({ node }, { isUp, inFlight }) => {
+        const up = node.filter((_, id) => isUp(id));
+        const isSettled =
+          inFlight.isEmpty() && up.every(({ leader }) => leader !== null && isUp(leader));
+        return !isSettled || up.butLast().every(({ at }) => at !== 'leading');
+      },
     ),
     eventuallyAlways(
       'in the end all follow the highest node that is up',

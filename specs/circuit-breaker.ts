@@ -43,8 +43,20 @@ export const circuitBreakerSpec: Spec = spec(observed, {
       'an open breaker lets no call through',
       eachStep(
         'breaker',
-        (before, after) => before.at !== 'open' || after.calls.size <= before.calls.size,
+        (before, after) => before.at !== 'open' || after.calls.isSubset(before.calls),
       ),
+    ),
+    // The properties before and after this one rely on the breaker's own record.
+    invariant(
+      'the service gets only the calls that the breaker has let through, unless a message is late or repeated',
+      ({ breaker }, { inFlight, faults }) =>
+        faults.late + faults.duplication > 0 ||
+        inFlight.every(
+          ({ from, message }) =>
+            message.kind !== 'request' ||
+            ('client' in message &&
+              breaker.get(from)?.calls.some((client) => client === message.client) === true),
+        ),
     ),
     invariant(
       'a half open breaker lets one call through',

@@ -6,18 +6,37 @@ import {
   eachStep,
   invariant,
   type ProcessId,
+  processes,
   reachable,
   reachableStep,
   type Spec,
   spec,
   stepInvariant,
 } from '../checker/index.ts';
-import { gossipDetector, type Node } from '../models/gossip-detector.ts';
+import { gossipDetector, type Node, node as nodeAmong } from '../models/gossip-detector.ts';
 
 /** The number of heartbeats after which all nodes know a crash: the last counter has spread, and its timeout has passed. */
 const LATEST = 7;
 
 const beatsOf = ({ counters }: Node, node: ProcessId): number => counters.get(node, 0);
+
+/** Whether a node would send a new heartbeat if its timer fired now. */
+function wouldGossip(one: Node, self: ProcessId): boolean {
+  const nodes = processes('node', one.suspected.union(one.counters.keys()).size);
+  const peers = nodes.filter((id) => id !== self);
+  const context = {
+    self,
+    peers,
+    all: () => nodes,
+    isRunning: () => false,
+    remaining: () => undefined,
+  };
+  return [nodeAmong(nodes).timers?.['gossip']?.(one, context) || []]
+    .flat()
+    .some(({ sends }) =>
+      sends.some(({ message }) => message.counters.get(self, 0) > beatsOf(one, self)),
+    );
+}
 
 /** All nodes gossip in every tick, in any order, so their timers have no other phase. */
 export const gossipDetectorSpec: Spec = spec(gossipDetector, {
@@ -68,9 +87,12 @@ export const gossipDetectorSpec: Spec = spec(gossipDetector, {
       'every running node continues to gossip',
       each(
         'node',
-        (_, { self, world }) => !world.isUp(self) || world.remaining(self, 'gossip') !== undefined,
+        (one, { self, world }) =>
+          !world.isUp(self) ||
+          (world.remaining(self, 'gossip') !== undefined && wouldGossip(one, self)),
       ),
     ),
+    // No timeout tells a pause from a crash. The next two properties say when a false suspicion ends.
     invariant(
       'only crashed nodes are suspected (accuracy)',
       eachPair(
@@ -88,6 +110,12 @@ export const gossipDetectorSpec: Spec = spec(gossipDetector, {
         before.suspected.every(
           (node) => after.suspected.has(node) || beatsOf(before, node) < beatsOf(after, node),
         ),
+      ),
+    ),
+    stepInvariant(
+      'a new heartbeat ends a suspicion, whoever passes it on',
+      eachStep('node', (before, after) =>
+        after.suspected.every((node) => beatsOf(after, node) <= beatsOf(before, node)),
       ),
     ),
 

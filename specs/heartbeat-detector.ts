@@ -3,6 +3,7 @@ import {
   eachStep,
   eventuallyAlways,
   invariant,
+  type ProcessId,
   reachable,
   reachableStep,
   type Spec,
@@ -33,13 +34,16 @@ export const heartbeatDetectorSpec: Spec = spec(heartbeatDetector, {
         monitor.every(({ suspected }) => !suspected.some((id) => isUp(id))),
       { fairness },
     ),
-    invariant('only crashed nodes are suspected (accuracy)', ({ monitor }, { isUp, faults }) => {
-      const wronged = monitor.first()?.suspected.find((id) => isUp(id));
-      // After a restart, a suspicion that was correct may remain for a while.
-      return (
-        wronged === undefined || faults.restart > 0 || because(`${wronged} is suspected, but is up`)
-      );
-    }),
+    invariant(
+      'only crashed nodes are suspected (accuracy)',
+      ({ monitor }, { isUp, faults, inFlight }) => {
+        // After a restart, a suspicion that was correct remains until a heartbeat arrives.
+        const isReturning = (id: ProcessId) =>
+          faults.restart > 0 && (faults.loss > 0 || inFlight.some(({ from }) => from === id));
+        const wronged = monitor.first()?.suspected.find((id) => isUp(id) && !isReturning(id));
+        return wronged === undefined || because(`${wronged} is suspected, but is up`);
+      },
+    ),
 
     reachable(
       'the node that has crashed is suspected, the other is not',

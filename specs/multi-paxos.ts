@@ -190,6 +190,8 @@ export const multiPaxosSpec: Spec = spec(observed, {
     'a leader that comes back': { maxBallot: 3, inFlight: 5 },
     'each fault once': { inFlight: 3, loss: 1, duplication: 1, crash: 1, restart: 1 },
     'any network': { network: 'any', maxInstance: 2, crash: 'unlimited', restart: 'unlimited' },
+    // Commands ascend with the first ballots elsewhere, so a leader could pass by comparing commands in place of ballots.
+    'commands that descend': { network: 'any', maxBallot: 3, descending: true },
     // A new leader finds three open instances, or two gaps.
     deep: { acceptors: 2, maxInstance: 3 },
   },

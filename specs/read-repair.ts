@@ -5,8 +5,10 @@ import {
   invariant,
   observe,
   type ProcessId,
+  type Property,
   reachable,
   type Spec,
+  type SubjectOf,
   spec,
   stepInvariant,
 } from '../checker/index.ts';
@@ -30,6 +32,50 @@ const numbersOf = (answers: Map<ProcessId, Version>): string =>
     .map(({ number }) => number)
     .sort()
     .join(' ');
+
+const isRepair = (message: {
+  readonly kind: string;
+}): message is { kind: 'store'; version: Version } => message.kind === 'store';
+
+/** The other properties rely on these, because they take the versions and the reader's record of answers at face value. */
+const integrity: readonly Property<SubjectOf<typeof observed>>[] = [
+  invariant('a repair has the number and the value of one answer', ({ reader }, { inFlight }) =>
+    inFlight.every(
+      ({ from, message }) =>
+        !isRepair(message) ||
+        reader
+          .get(from)
+          ?.answers.some(
+            ({ number, value }) =>
+              number === message.version.number && value === message.version.value,
+          ) === true,
+    ),
+  ),
+  invariant(
+    'a reader keeps every answer that arrives before its repair, if no message is lost',
+    ({ reader, replica }, { inFlight, faults }) =>
+      !inFlight.isEmpty() ||
+      faults.loss > 0 ||
+      reader.every(({ at, answers }) => at !== 'returned' || answers.size === replica.size),
+  ),
+];
+
+const witnesses: readonly Property<SubjectOf<typeof observed>>[] = [
+  reachable(
+    'one of three replicas has missed a write, and a read repairs it',
+    ({ reader, replica }, { history: isUndisturbed }) =>
+      isUndisturbed &&
+      reader.every(({ answers }) => numbersOf(answers) === '1 2 2') &&
+      replica.every(({ version }) => version.number === 2),
+  ),
+  reachable(
+    'a read repairs with a newer version than it returned',
+    ({ reader, replica }, { history: isUndisturbed }) =>
+      isUndisturbed &&
+      reader.every(({ version }) => version.number === 1) &&
+      replica.every(({ version }) => version.number === 2),
+  ),
+];
 
 export const readRepairSpec: Spec = spec(observed, {
   about: 'reads update the replicas that have missed a write (Dynamo)',
@@ -80,21 +126,17 @@ export const readRepairSpec: Spec = spec(observed, {
       'no replica goes back to an older version',
       eachStep('replica', (before, after) => !winsOver(before.version, after.version)),
     ),
-
-    reachable(
-      'one of three replicas has missed a write, and a read repairs it',
-      ({ reader, replica }, { history: isUndisturbed }) =>
-        isUndisturbed &&
-        reader.every(({ answers }) => numbersOf(answers) === '1 2 2') &&
-        replica.every(({ version }) => version.number === 2),
+    invariant(
+      'a read waits only while it lacks R answers and more are on their way',
+      ({ reader }, { inFlight }) =>
+        reader.every(
+          ({ at, answers }, id) =>
+            at !== 'asking' ||
+            (answers.size < r && inFlight.some(({ from, to }) => from === id || to === id)),
+        ),
     ),
-    reachable(
-      'a read repairs with a newer version than it returned',
-      ({ reader, replica }, { history: isUndisturbed }) =>
-        isUndisturbed &&
-        reader.every(({ version }) => version.number === 1) &&
-        replica.every(({ version }) => version.number === 2),
-    ),
+    ...integrity,
+    ...witnesses,
   ],
   labels: {
     'after a read without concurrent writes all replicas have the same version': 'Convergence',
@@ -116,6 +158,11 @@ export const readRepairSpec: Spec = spec(observed, {
     'last-to-arrive-wins': {
       set: { mayReplace: true },
       violates: 'no replica goes back to an older version',
+    },
+    // The protocol is unchanged: a reader does not ask again.
+    'two-messages-are-lost': {
+      set: { loss: 2 },
+      violates: 'a read waits only while it lacks R answers and more are on their way',
     },
   },
 });

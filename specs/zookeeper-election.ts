@@ -66,7 +66,11 @@ export const zookeeperElectionSpec: Spec = spec(observed, {
     ),
     stepInvariant(
       'no member obeys an earlier leader after a later one',
-      eachStep('member', (before, after) => neverFalls(before.epoch, after.epoch)),
+      eachStep('member', (before, after) =>
+        leads(before) && !leads(after) && after.epoch === before.epoch
+          ? because(`it steps down, but knows no later epoch than its own, ${before.epoch}`)
+          : neverFalls(before.epoch, after.epoch),
+      ),
     ),
     eventuallyAlways(
       'in the end all members with a session follow one of them',
