@@ -55,7 +55,7 @@ test('faults and the settings that get no column end the row', () => {
       a name that is too long for the table  1        1         1 loss, 2 crashes; maxBallot ≤ 2
       quiet                                  2        2         none; maxBallot ≤ 3
 
-      Unless noted: quorum = majority, fifo network, maxBallot ≤ 4. "Unlimited" covers message loss,
+      Unless noted: quorum = majority, fifo network, maxBallot ≤ 4. "Unlimited": message loss,
       duplication, partitions, pauses and crashes."
   `);
 });
