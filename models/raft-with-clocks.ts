@@ -6,7 +6,7 @@
  * Simplified:
  * - Random timeouts. In the paper they make servers wait for different times; here each server has a fixed, different one.
  *   `raft-random-timeouts` draws them.
- * - Commands. Clients send one command a term, so that logs stay short.
+ * - Commands. By default, clients send one command a term, so that logs stay short.
  */
 import { integer, type Outcome, type ProcessId, rulebook, vocabulary } from '../checker/index.ts';
 import { type Message, nextFor, Server, server } from './raft.ts';
@@ -52,14 +52,17 @@ const received = (
 
 const { on = {}, actions = {}, durable = [] } = server(['x']);
 
+/** Clients send commands until the log has this many entries of the leader's term. */
+const clientsWith = (requests: number): typeof actions => ({
+  clientRequest: (server, context) =>
+    server.log.get(-requests)?.term !== server.term && actions['clientRequest']?.(server, context),
+});
+
 export const timedServer = role<Server>({
   durable,
   initial: (context) => step(Server(), wait(Server(), context)),
   recover: (server, context) => step(server, wait(server, context)),
-  actions: {
-    clientRequest: (server, context) =>
-      server.log.last()?.term !== server.term && actions['clientRequest']?.(server, context),
-  },
+  actions: clientsWith(1),
   timers: {
     clock(server, context) {
       if (server.role === 'leader') {
@@ -83,7 +86,13 @@ export const timedServer = role<Server>({
 
 export const raftWithClocks = protocol({
   name: 'raft-with-clocks',
-  parameters: { servers: integer(3, { from: 1, to: 5 }) },
+  parameters: {
+    servers: integer(3, { from: 1, to: 5 }),
+    /** The number of commands that clients send in each term. */
+    requests: integer(1, { from: 1, to: 3 }),
+  },
   rules,
-  roles: ({ servers }) => ({ server: { count: servers, role: timedServer } }),
+  roles: ({ servers, requests }) => ({
+    server: { count: servers, role: role({ ...timedServer, actions: clientsWith(requests) }) },
+  }),
 });

@@ -1,5 +1,7 @@
 import { Set } from 'immutable';
 import {
+  each,
+  eachPair,
   eventuallyAlways,
   invariant,
   reachable,
@@ -10,6 +12,7 @@ import {
 } from '../checker/index.ts';
 import type { Server, Term } from '../models/raft.ts';
 import { raftWithClocks } from '../models/raft-with-clocks.ts';
+import { afterAcknowledgement, wouldVoteFor } from './raft-catch-up.ts';
 
 const fairness = weak('tick', 'timer clock', 'deliver', 'clientRequest', 'restart');
 
@@ -30,6 +33,13 @@ const observed = remember(raftWithClocks, {
 /** Whether a server has committed a command of its term. */
 const hasCommitted = ({ term, log, commitIndex }: Server): boolean =>
   log.take(commitIndex).last()?.term === term;
+
+/** Whether a leader has committed every entry of its term that a majority has acknowledged. */
+function owesNoCommit({ term, log, commitIndex, matchIndex }: Server): boolean {
+  const hasMajority = (index: number) =>
+    2 * (1 + matchIndex.count((match) => match >= index)) > 1 + matchIndex.size;
+  return log.findLastIndex((entry, at) => entry.term === term && hasMajority(at + 1)) < commitIndex;
+}
 
 /**
  * The phases of timers matter only until the first heartbeat restarts them. Here all servers boot together, whereas
@@ -65,6 +75,25 @@ export const raftProgressSpec: Spec = spec(observed, {
         ({ term }, self) => isUp(self) || server.every((other) => other.term <= term.next.next),
       ),
     ),
+    // These two ask what the handlers would do, because the executions that get there need several faults.
+    invariant(
+      'a server would vote for a longer log that begins with its own',
+      eachPair(
+        'server',
+        (voter, candidate, { first, second }) =>
+          voter.log.size >= candidate.log.size ||
+          !voter.log.equals(candidate.log.take(voter.log.size)) ||
+          wouldVoteFor([first, voter], [second, candidate]),
+      ),
+    ),
+    invariant(
+      'a leader would commit what a majority has, even if one follower got ahead of the others',
+      each('server', (leader, { self }) =>
+        leader.matchIndex.every((_, peer) =>
+          owesNoCommit(afterAcknowledgement([self, leader], peer)),
+        ),
+      ),
+    ),
 
     reachable(
       'a leader has crashed, and the next has committed a command',
@@ -85,6 +114,7 @@ export const raftProgressSpec: Spec = spec(observed, {
     'a server alone restarts': { servers: 1, crash: 1, restart: 1 },
     'a server crashes, and is back later': { crash: 1, restart: 1 },
     'a server crashes, and another has an old log': { crash: 1, loss: 1 },
+    'four servers, and two entries of one term': { servers: 4, requests: 2 },
   },
   spare: { everything: 'split-votes shows what timeouts are for, and raft what its rules are for' },
   accept: {

@@ -27,6 +27,22 @@ const BUGS: readonly Bug[] = [
     name: 'logs that share an entry are equal up to it',
   },
   {
+    spec: 'raft-progress',
+    scope: 'four servers, and two entries of one term',
+    model: 'raft',
+    right: 'lastIndex >= voter.size',
+    wrong: 'lastIndex === voter.size',
+    name: 'a server would vote for a longer log that begins with its own',
+  },
+  {
+    spec: 'raft-progress',
+    scope: 'four servers, and two entries of one term',
+    model: 'raft',
+    right: 'match >= index',
+    wrong: 'match === index',
+    name: 'a leader would commit what a majority has, even if one follower got ahead of the others',
+  },
+  {
     spec: 'paxos',
     scope: 'a torn write',
     model: 'ballots',
