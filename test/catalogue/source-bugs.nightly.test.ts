@@ -57,6 +57,13 @@ const BUGS: readonly Bug[] = [
     name: 'the storage accepts no older token after a newer one',
   },
   {
+    spec: 'fencing',
+    right: ", send(from, { kind: 'written', token })",
+    wrong: '',
+    name: 'the storage acknowledges a write',
+    status: 'unreachable',
+  },
+  {
     spec: 'fencing-progress',
     model: 'fencing',
     right: "send(from, { kind: 'refused' })",
