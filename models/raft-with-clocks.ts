@@ -93,6 +93,9 @@ export const raftWithClocks = protocol({
   },
   rules,
   roles: ({ servers, requests }) => ({
-    server: { count: servers, role: role({ ...timedServer, actions: clientsWith(requests) }) },
+    server: {
+      count: servers,
+      role: role<Server>({ ...timedServer, actions: clientsWith(requests) }),
+    },
   }),
 });
