@@ -1,7 +1,7 @@
+import { execFileSync } from 'node:child_process';
 import { medianOf, medians } from './against.ts';
 import type { Figures } from './figures.ts';
-import { dependentReadsPerSecond } from './memory-probe.ts';
-import { run, warmUp } from './run.ts';
+import { HERE, run, warmUp } from './run.ts';
 
 /** The measurements of one case. */
 export interface Measured extends Figures {
@@ -11,6 +11,12 @@ export interface Measured extends Figures {
   readonly modelRuns: number;
   /** The number of transitions in the time of one dependent read of a 512 MB array, which this machine makes just after. */
   readonly timesProbe: number;
+}
+
+/** The probe needs a process of its own, because on Linux a child's peak memory is at least its parent's size when it was started. */
+function dependentReadsPerSecond(): number {
+  const args = ['--import', 'tsx/esm', 'test/bench/memory-probe.ts'];
+  return Number(execFileSync(process.execPath, args, { cwd: HERE, encoding: 'utf8' }));
 }
 
 export async function measure(args: string, count: number): Promise<Measured> {

@@ -6,7 +6,7 @@ const READS = 20_000_000;
  * The number of dependent random reads in a large array that this machine makes in a second. The visited set of a checker
  * needs at least one for each transition. As a unit, it makes the results of different machines comparable.
  */
-export function dependentReadsPerSecond(): number {
+function dependentReadsPerSecond(): number {
   const length = (MEGABYTES * 2 ** 20) / 4;
   const next = new Int32Array(length);
   // A full cycle through all places (x → 5x + 12345 modulo a power of two), in an order no prefetcher guesses.
@@ -19,3 +19,5 @@ export function dependentReadsPerSecond(): number {
   // Uses the result, so that the loop is not optimized away.
   return at < 0 ? 0 : READS / seconds;
 }
+
+process.stdout.write(`${dependentReadsPerSecond()}\n`);
