@@ -11,6 +11,7 @@ import { catalogueOf, runScript } from './projects.ts';
 
 /** The newest comes first, with the number of its specs and variants. */
 const RELEASES = [
+  ['1.7', '62b030ed', 381],
   ['1.6', '41dc7dce', 364],
   ['1.5', '50511b36', 363],
   ['1.4', '4e405c93', 359],

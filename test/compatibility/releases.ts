@@ -399,4 +399,15 @@ export const RELEASES: Readonly<Record<string, Release>> = {
     },
     keep: { check: ['specs/heartbeats.ts', HOLDS_BEYOND] },
   },
+  '1.7': {
+    all: withGuarantees(5),
+    traces: ['backoff/capped', 'versions/any-network', 'versions/makes-room'],
+    disk: {
+      'versions-finished': ['specs/versions.ts --scope lossy', holds(303, 755, 10)],
+      'versions-unfinished': [
+        'specs/versions.ts --scope lossy --set writes=4,inFlight=5 --max-states 30000',
+        { ...INCONCLUSIVE, states: 30_000, transitions: 88_361, depth: 12 },
+      ],
+    },
+  },
 };
