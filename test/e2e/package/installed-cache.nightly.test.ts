@@ -63,8 +63,6 @@ beforeEach(() => {
   writeCommand(1);
   for (const name of ['immutable', 'acorn', 'esbuild', 'get-tsconfig']) linkPackage(name);
   write('package.json', '{}');
-  // A first run that has to create this folder may cache nothing, since it changes node_modules.
-  mkdirSync(inProject('node_modules/.cache'));
   write('models/model.ts', `export default 'old';`);
   specIs('../models/model.js');
 });

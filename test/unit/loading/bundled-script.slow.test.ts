@@ -14,6 +14,7 @@ import {
   writeFileSync,
 } from 'node:fs';
 import { dirname, extname, join, resolve } from 'node:path';
+import { setTimeout } from 'node:timers/promises';
 import { beforeEach, describe, expect, test } from 'vitest';
 import { ended, folder, offlineEnv } from '../commands/cli/started.ts';
 
@@ -69,11 +70,12 @@ function createProject(chosen: typeof layout): void {
   write('later.cjs', 'const { now } = Date; Date.now = () => now() + 10_000;');
 }
 
-async function check(...options: readonly string[]): Promise<string> {
-  const args = ['--require=./later.cjs', ...options, `${layout.holds}/commands/cli/holds.mjs`];
-  const { code, out, err } = await ended(
-    spawn(process.execPath, args, { cwd: project, env: offlineEnv() }),
-  );
+const check = (...options: readonly string[]) => checkIn(project, ...options);
+
+async function checkIn(cwd: string, ...options: readonly string[]): Promise<string> {
+  const launcher = join(project, layout.holds, 'commands/cli/holds.mjs');
+  const args = [`--require=${join(project, 'later.cjs')}`, ...options, launcher];
+  const { code, out, err } = await ended(spawn(process.execPath, args, { cwd, env: offlineEnv() }));
   expect({ code, err }).toEqual({ code: 0, err: '' });
   return out.trim();
 }
@@ -110,8 +112,29 @@ test.each(Object.entries(LAYOUTS))(
   },
 );
 
+test('projects that use the sources of a clone share its bundle of Holds, and notice a change to it', async () => {
+  createProject(LAYOUTS['a clone']);
+  write('other/package.json', '{}');
+  write('other/node_modules/.keep', '');
+  write('other/specs/one.ts', `export { version as text } from '../../checker/index.ts';`);
+  const other = join(project, 'other');
+  await check();
+  expect(await checkIn(other)).toBe('1');
+  expect(readdirSync(join(other, CACHE)).map(extname).sort()).toEqual(['.bundle', '.mts', '.v8']);
+  writeHolds(2);
+  expect(await checkIn(other)).toBe('2');
+});
+
 describe('the cache', () => {
   beforeEach(() => createProject(LAYOUTS['an installed project']));
+
+  test('is filled by the first command, although that creates a folder in node_modules', async () => {
+    write(`${layout.holds}/version.js`, `import 'immutable'; export const version = 1;`);
+    write('later.cjs', '');
+    await setTimeout(1200);
+    await check();
+    expect(await checkAndWrites()).toEqual([ORIGINAL]);
+  });
 
   test('is filled by two commands at once', async () => {
     expect(await Promise.all([check(), check()])).toEqual([ORIGINAL, ORIGINAL]);
