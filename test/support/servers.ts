@@ -163,6 +163,8 @@ export interface RedisServer {
   readonly port: number;
   /** Runs a command with all rights, and returns its output. */
   command(...words: readonly string[]): string;
+  /** Suspends the server, whose connections stay open. Returns a function that resumes it. */
+  pause(): () => void;
   kill(): Promise<void>;
   /** Starts it again. */
   start(): Promise<void>;
@@ -196,6 +198,10 @@ export async function redisServer(
     port,
     command: (...words) =>
       execFileSync('redis-cli', ['-p', `${port}`, ...words], { encoding: 'utf8' }),
+    pause() {
+      server.kill('SIGSTOP');
+      return () => server.kill('SIGCONT');
+    },
     kill,
     start: startAgain,
     async restart() {

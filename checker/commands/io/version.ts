@@ -23,7 +23,9 @@ export function holdsVersion(): string {
   const names = readdirSync(folder, { recursive: true, encoding: 'utf8' });
   for (const name of names.map((path) => path.replaceAll(sep, '/')).sort()) {
     const file = join(folder, name);
-    if (statSync(file).isFile()) hash.update(name).update(readFileSync(file));
+    // macOS and editors leave hidden files in a folder.
+    const isHidden = /(^|\/)\./.test(name);
+    if (!isHidden && statSync(file).isFile()) hash.update(name).update(readFileSync(file));
   }
   return `${packageVersion()}-${hash.digest('hex').slice(0, 8)}`;
 }

@@ -3,7 +3,7 @@
 import { createRequire } from 'node:module';
 import type { QueueOptions } from 'bullmq';
 import type { Redis } from 'ioredis';
-import { thrownMessage, UsageError } from '../../language/errors.ts';
+import { ignoringErrors, thrownMessage, UsageError } from '../../language/errors.ts';
 import { managerOf } from '../../loading/package-commands.mjs';
 import { PREFIX } from './job.ts';
 import {
@@ -11,6 +11,7 @@ import {
   findUsableServer,
   isPersistentError,
   publicAddress,
+  tlsOptions,
 } from './probe-server.ts';
 
 /** A connection to a Redis server, and the packages of the queue, which are loaded only when a queue is used. */
@@ -41,6 +42,7 @@ export async function connect(url: string, warn: (line: string) => void): Promis
   const { bullmq, ioredis } = loadPackages();
   const server = await findUsableServer(parsed, ioredis.Redis, warn);
   const redis = new ioredis.Redis(server.href, {
+    ...tlsOptions(server),
     // BullMQ repeats commands for as long as it takes.
     maxRetriesPerRequest: null,
     retryStrategy: (times) => (times <= MAX_RETRIES ? 1000 : null),
@@ -63,10 +65,20 @@ export async function connect(url: string, warn: (line: string) => void): Promis
 /** @throws UsageError if it is not a Redis URL */
 function parseRedisUrl(text: string): URL {
   const url = URL.canParse(text) ? new URL(text) : undefined;
-  if (url !== undefined && ['redis:', 'rediss:'].includes(url.protocol) && url.host !== '')
-    return url;
-  throw new UsageError('--queue expects a Redis URL: redis://HOST:6379, or rediss:// for TLS.');
+  const isRedis = url !== undefined && ['redis:', 'rediss:'].includes(url.protocol);
+  if (isRedis && url.host !== '' && hasEncodedPassword(url)) return url;
+  const advice = text.includes('@')
+    ? ' Percent-encode the password: %25 for %, %23 for #, %2F for /, %3F for ?.'
+    : '';
+  throw new UsageError(
+    `--queue expects a Redis URL: redis://HOST:6379, or rediss:// for TLS.${advice}`,
+  );
 }
+
+/** After a bare `/`, `?` or `#` in a password, its first part would count as the host's port, and messages would show it. */
+const hasEncodedPassword = ({ username, password, pathname, searchParams, hash }: URL): boolean =>
+  ![pathname, ...searchParams.keys(), hash].some((part) => part.includes('@')) &&
+  ignoringErrors(() => decodeURIComponent(`${username}:${password}`)) !== undefined;
 
 /** Loads the packages of the queue. @throws UsageError with the command that installs them */
 function loadPackages() {

@@ -16,7 +16,7 @@ export class JobRunner {
   readonly #version: string;
   readonly #allocator: Allocator;
   readonly #processes: SearchProcesses;
-  /** The script of the last program, and its digest. */
+  /** The script of the last program, and its id. */
   #cached: { readonly program: string; readonly script: string } | undefined;
 
   constructor(redis: Redis, version: string, allocator: Allocator, processes: SearchProcesses) {
@@ -28,18 +28,23 @@ export class JobRunner {
 
   /**
    * Runs a search, and repeats it on the main core if other searches needed its memory.
+   * @param lost aborts if the worker has lost the job's lock
    * @param onProgress is called once a second
    * @returns a `SearchResponse` as JSON; empty if the command that submitted the search has ended
    * @throws Error if the process of the search was killed
    */
-  async run(job: SearchJob, onProgress: (progress: SearchProgress) => void): Promise<string> {
+  async run(
+    job: SearchJob,
+    lost: AbortSignal,
+    onProgress: (progress: SearchProgress) => void,
+  ): Promise<string> {
     const { version, question: request } = job;
     if (version !== this.#version) return versionMismatch(version, this.#version);
     const { megabytes = Infinity } = request.options.limits;
     const allocator = this.#allocator;
     const limited = withMemory(request, Math.min(megabytes, allocator.megabytes));
     const search = (grant: Grant) =>
-      this.#search(job, limited, grant, onProgress).finally(() => grant.release());
+      this.#search(job, limited, grant, lost, onProgress).finally(() => grant.release());
     const spare = allocator.isMainFree ? undefined : allocator.trySpare();
     try {
       if (spare) return await search(spare);
@@ -53,6 +58,7 @@ export class JobRunner {
     { run: commandId, program }: SearchJob,
     request: SearchRequest,
     grant: Grant,
+    lost: AbortSignal,
     onProgress: (progress: SearchProgress) => void,
   ): Promise<string> {
     const script = (await this.#isWaiting(commandId)) ? await this.#fetchScript(program) : null;
@@ -64,7 +70,7 @@ export class JobRunner {
     const timer = setInterval(() => poll().catch(() => {}), POLL_INTERVAL);
     try {
       return await this.#processes.run(script, request, grant, {
-        signal: controller.signal,
+        signal: AbortSignal.any([controller.signal, lost]),
         onProgress,
       });
     } catch (error) {

@@ -20,7 +20,7 @@ export interface SearchJob {
   readonly version: string;
   /** The id of the command that waits for the response. Its key in Redis expires after the command has ended. */
   readonly run: string;
-  /** The digest of the program, whose script is in Redis. */
+  /** The id of the program, whose script is in Redis. */
   readonly program: string;
   /** The search to run. */
   readonly question: SearchRequest;
@@ -28,4 +28,4 @@ export interface SearchJob {
 
 export const commandKey = (commandId: string): string => `${PREFIX}:run:${commandId}`;
 
-export const programKey = (digest: string): string => `${PREFIX}:program:${digest}`;
+export const programKey = (id: string): string => `${PREFIX}:program:${id}`;

@@ -1,7 +1,8 @@
 /** Probes a Redis server before a queue uses it, and turns its errors into messages with a remedy. */
 
+import { isIP } from 'node:net';
 import { setTimeout } from 'node:timers/promises';
-import type { Redis } from 'ioredis';
+import type { Redis, RedisOptions } from 'ioredis';
 import { thrownMessage, UsageError } from '../../language/errors.ts';
 import { PREFIX } from './job.ts';
 
@@ -31,6 +32,9 @@ const REMEDIES: readonly (readonly [RegExp, string])[] = [
   ],
 ];
 
+/** The part of an error that a message omits. The arguments of a command that the server does not know may include the password. */
+const NEEDLESS_ENDING = /(\n| script: | Please report this\.|, with args beginning with).*/s;
+
 /** Whether a server that returned this error will reject the next command, too. */
 export const isPersistentError = ({ message }: Error): boolean =>
   /\b(READONLY|OOM|NOPERM|MISCONF|NOREPLICAS|MOVED|CLUSTERDOWN)\b/.test(message);
@@ -38,13 +42,19 @@ export const isPersistentError = ({ message }: Error): boolean =>
 /** Explains in one line why a queue cannot be used, and what to do. */
 export function describeQueueError(url: URL, cause: string): string {
   const remedy = REMEDIES.find(([pattern]) => pattern.test(cause))?.[1];
-  const reason = cause.replace(/ (script: .*|Please report this\.)$/, '').replace(/\.?$/, '.');
+  const reason = cause.replace(NEEDLESS_ENDING, '').replace(/\.?$/, '.');
   const line = `The queue at ${publicAddress(url)} cannot be used: ${reason}`;
   return remedy === undefined ? line : `${line} ${remedy}`;
 }
 
 /** The URL of a server without the password. */
 export const publicAddress = ({ protocol, host }: URL): string => `${protocol}//${host}`;
+
+/** A proxy in front of several servers needs the name of the one that is meant (SNI). TLS does not allow an IP address there. */
+export const tlsOptions = ({ protocol, hostname }: URL): Pick<RedisOptions, 'tls'> =>
+  protocol === 'rediss:' && isIP(hostname.replace(/^\[|\]$/g, '')) === 0
+    ? { tls: { servername: hostname } }
+    : {};
 
 /**
  * Tests whether a Redis server can serve a queue. One that responds to `PING` may still reject every search.
@@ -59,7 +69,10 @@ export async function findUsableServer(
   warn: (line: string) => void,
   isRedirected = false,
 ): Promise<URL> {
-  const { info, failure } = await probe(url, client);
+  const { info, failure } = await probe(url, client).catch((error: unknown) => {
+    // The client has rejected an option in the URL's query.
+    throw new UsageError(describeQueueError(url, thrownMessage(error)));
+  });
   if (failure.startsWith('LOADING')) {
     await setTimeout(1000);
     return findUsableServer(url, client, warn, isRedirected);
@@ -95,6 +108,7 @@ export function redirectTarget(url: URL, failure: string): URL | undefined {
 /** Returns the `INFO` of a server, and the error with which it rejects a read or a write, or an empty string. */
 async function probe(url: URL, client: typeof Redis) {
   const redis = new client(url.href, {
+    ...tlsOptions(url),
     lazyConnect: true,
     enableReadyCheck: false,
     retryStrategy: () => null,
@@ -110,7 +124,8 @@ async function probe(url: URL, client: typeof Redis) {
     const lines = (await redis.info()).split(/\r?\n/);
     await redis.set(`${PREFIX}:test`, '', 'PX', 1);
     const info: Record<string, string> = Object.fromEntries(lines.map((line) => line.split(':')));
-    return { info, failure: '' };
+    // If the server lacks the URL's database, the client only emits an error, and continues in database 0.
+    return { info, failure: cause };
   } catch (error) {
     return { info: {}, failure: cause || thrownMessage(error) };
   } finally {

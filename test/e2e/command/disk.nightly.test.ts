@@ -6,7 +6,7 @@ import { setTimeout } from 'node:timers/promises';
 import { afterAll, expect, test } from 'vitest';
 import { endServers, killed, missingRedis, redisServer } from '../../support/servers.ts';
 import { type Ended, folder, started } from '../../unit/commands/cli/started.ts';
-import { begun, worker } from '../../unit/commands/queue/workers.ts';
+import { begun, shortLockWorker, worker } from '../../unit/commands/queue/workers.ts';
 
 afterAll(endServers);
 
@@ -53,7 +53,7 @@ test.skipIf(missingRedis)(
     // The next worker has the folder under another path.
     mkdirSync(asked);
     symlinkSync(asked, mounted);
-    let [one, command] = [await worker(redis.url), begun(args)];
+    let [one, command] = [await shortLockWorker(redis.url), begun(args)];
     for (const end of ['command', 'worker', 'server', 'command']) {
       await setTimeout(2000);
       if (end === 'server') await redis.restart();

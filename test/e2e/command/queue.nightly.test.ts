@@ -7,7 +7,7 @@ import {
   redisServer,
 } from '../../support/servers.ts';
 import { type Ended, started } from '../../unit/commands/cli/started.ts';
-import { jobsIn, until, worker } from '../../unit/commands/queue/workers.ts';
+import { jobsIn, shortLockWorker, until, worker } from '../../unit/commands/queue/workers.ts';
 
 /** The output of a command without times. */
 const found = ({ code, out }: Ended) => ({
@@ -31,7 +31,7 @@ describe.skipIf(missingRedis)('a queue', { timeout: 300_000 }, () => {
     const args = ['test/unit/commands/queue/slow.ts', '--format', 'json'];
     const queued = started([...args, '--queue', redis.url]);
     for (const times of [1, 2]) {
-      const one = await worker(redis.url);
+      const one = await shortLockWorker(redis.url);
       await until(isBegun(times));
       await killed(one);
     }

@@ -29,10 +29,20 @@ export function begun(args: readonly string[]): ChildProcess {
   return child;
 }
 
-/** Starts a worker that runs one search at a time. @param args more arguments */
-export const worker = (url: string, ...args: readonly string[]): Promise<ChildProcess> =>
-  running(
-    process.execPath,
-    [resolve(HOLDS), 'worker', '--queue', url, '--searches', '1', ...args],
-    'Running searches from',
-  );
+/** Returns a function that starts a worker. It runs one search at a time, unless more arguments say otherwise. */
+const workerOf =
+  (...program: readonly string[]) =>
+  (url: string, ...args: readonly string[]): Promise<ChildProcess> =>
+    running(
+      process.execPath,
+      [...program, '--queue', url, '--searches', '1', ...args],
+      'Running searches from',
+    );
+
+export const worker = workerOf(resolve(HOLDS), 'worker');
+
+/** For tests that wait for a lock to expire. */
+export const shortLockWorker = workerOf(
+  resolve('checker/commands/cli/start.mjs'),
+  resolve('test/unit/commands/queue/short-lock-worker.ts'),
+);

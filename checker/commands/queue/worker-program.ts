@@ -1,0 +1,5 @@
+/** The program that `holds worker` starts. */
+
+import { startWorker } from './worker.ts';
+
+startWorker();
