@@ -2,34 +2,43 @@
 
 import { minBy } from '../collections.ts';
 import { describeValue } from '../errors.ts';
+import { UNLIMITED, type Unlimited } from '../model/parameters.ts';
 import type { Subject } from '../model/subject.ts';
-import { aFunction, aNumber, aString, validateArguments } from '../validators.ts';
+import { a, aFunction, aNumber, aString, either, validateArguments } from '../validators.ts';
 import { isRising, Rising } from '../values/rising.ts';
 import { definedBy } from '../values/wrappers.ts';
 
 /**
  * A state constraint: transitions into states beyond its limit are pruned, and counted in the report. The limit is a
- * parameter of the spec, so `--set maxTerm=3` changes it.
+ * parameter of the spec, so `--set maxTerm=3` changes it, and `--set maxTerm=unlimited` lifts it.
  */
 export interface Bound<S extends Subject> {
   /** Never set. It only carries the types of the model. */
   readonly subject?: (subject: S) => void;
-  readonly limit: number;
+  readonly limit: number | Unlimited;
   readonly measure: Measure;
   /** For a bound that is built into the model, describes the limit for reports. */
   readonly describe?: (limit: number) => string;
 }
 
 /**
- * The quantity that a bound limits: a measure of each local state of a role or of the whole state, the messages in flight, or the range of
- * a family of rising numbers.
+ * The quantity that a bound limits: a measure of each local state of a role or of the whole state, the messages in flight, or the range or
+ * the highest number of a family of rising numbers.
  */
 export type Measure =
   | { readonly type: 'each'; readonly role: string; readonly compute: (local: unknown) => number }
   | { readonly type: 'state'; readonly compute: (state: unknown, world: unknown) => number }
   | { readonly type: 'in-flight' }
   /** The greatest number of a family in the state minus its smallest one, or minus 0 if `fromFirst`. */
-  | { readonly type: 'range'; readonly family: string; readonly fromFirst: boolean };
+  | { readonly type: 'range'; readonly family: string; readonly fromFirst: boolean }
+  /** The greatest number of a family in the local states and the messages. A single step shows whether it exceeds this. */
+  | { readonly type: 'highest'; readonly family: string };
+
+export const aLimit = either(
+  "a number or 'unlimited'",
+  aNumber,
+  a('', (value) => value === UNLIMITED),
+);
 
 /** A number; a rising one is measured by its distance from 0. */
 type Size = number | Rising;
@@ -53,15 +62,18 @@ function toNumber(size: Size): number {
  * @param measure computes the number from the local state of one process
  */
 export const atMost = <S extends Subject, R extends keyof S['locals'] & string>(
-  limit: number,
+  limit: number | Unlimited,
   role: R,
   measure: (local: S['locals'][R]) => Size,
 ): Bound<S> => {
-  const expected = { limit: aNumber, role: aString, measure: aFunction };
+  const expected = { limit: aLimit, role: aString, measure: aFunction };
   validateArguments('atMost', expected, { limit, role, measure });
   // A spec only accepts bounds of its own model, so the type of the local state can be erased.
   const compute = (local: unknown) => toNumber((measure as (local: unknown) => Size)(local));
-  return { limit, measure: { type: 'each', role, compute: definedBy(compute, measure) } };
+  return {
+    limit,
+    measure: { type: 'each', role, compute: definedBy(compute, measure) },
+  };
 };
 
 /**
@@ -73,22 +85,25 @@ export const atMost = <S extends Subject, R extends keyof S['locals'] & string>(
  * @param measure computes the number from the same arguments as a predicate receives
  */
 export const atMostOverall = <S extends Subject>(
-  limit: number,
+  limit: number | Unlimited,
   measure: (state: S['view'], world: S['world']) => Size,
 ): Bound<S> => {
-  validateArguments('atMostOverall', { limit: aNumber, measure: aFunction }, { limit, measure });
+  validateArguments('atMostOverall', { limit: aLimit, measure: aFunction }, { limit, measure });
   // As in `atMost`, the types can be erased.
   const compute = (state: unknown, world: unknown) =>
     toNumber((measure as (state: unknown, world: unknown) => Size)(state, world));
-  return { limit, measure: { type: 'state', compute: definedBy(compute, measure) } };
+  return {
+    limit,
+    measure: { type: 'state', compute: definedBy(compute, measure) },
+  };
 };
 
 /**
  * Bounds the number of messages that have been sent but not yet received.
  * @param limit the highest number allowed in the whole network
  */
-export const messagesInFlight = <S extends Subject>(limit: number): Bound<S> => {
-  validateArguments('messagesInFlight', { limit: aNumber }, { limit });
+export const messagesInFlight = <S extends Subject>(limit: number | Unlimited): Bound<S> => {
+  validateArguments('messagesInFlight', { limit: aLimit }, { limit });
   return { limit, measure: { type: 'in-flight' } };
 };
 

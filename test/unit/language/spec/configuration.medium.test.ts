@@ -176,7 +176,7 @@ describe('an unknown name is rejected with the most similar known one', () => {
       `"clocks=99 is invalid: clocks must be an integer from 1 to 4. Try clocks=4."`,
     );
     expect(refusal(undefined, { latest: 'no' })).toMatchInlineSnapshot(
-      `"latest=no is invalid: latest must be an integer from 0 to 1000. Try latest=3."`,
+      `"latest=no is invalid: latest must be an integer from 0 to 1000, or unlimited. Try latest=3."`,
     );
     expect(refusal(undefined, { loss: -1 })).toMatchInlineSnapshot(
       `"loss=-1 is invalid: loss must be an integer from 0 to 30, or unlimited. Try loss=0."`,
@@ -231,7 +231,7 @@ describe('a spec is rejected', () => {
 
   test('if a default is out of range', () => {
     expect(bounds('latest', Number.NaN)).toThrowErrorMatchingInlineSnapshot(
-      `[ModelError: clocks: the default latest=NaN is invalid: latest must be an integer from 0 to 1000.]`,
+      `[ModelError: clocks: the default latest=NaN is invalid: latest must be an integer from 0 to 1000, or unlimited.]`,
     );
     expect(() => bound({ faults: { crash: 0.5 } })).toThrowErrorMatchingInlineSnapshot(
       `[ModelError: clocks: the default crash=0.5 is invalid: crash must be an integer from 0 to 30, or unlimited.]`,
