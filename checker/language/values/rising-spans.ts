@@ -27,6 +27,10 @@ export function risingSpans(...values: readonly unknown[]): ReadonlyMap<string, 
   return spans;
 }
 
+/** The greatest number of a family in some values, or 0 if they have none. */
+export const highestNumber = (values: readonly unknown[], family: string): number =>
+  risingSpans(...values).get(family)?.max ?? 0;
+
 /**
  * Adds an amount to all rising numbers of a family in a value; a family's `none` stays.
  * @param shift the amount for each family, which may be negative

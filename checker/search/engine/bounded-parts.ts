@@ -31,7 +31,7 @@ export function markBounded(
     ...timed.flatMap(({ roleName }) => [`${roleName}.timers`, `${roleName}.ahead`]),
     ...bounds.flatMap(({ measure }) =>
       states.flatMap((state) =>
-        measure.type === 'range'
+        'family' in measure
           ? risingParts(system, state, measure.family, isProtocol)
           : readsOf(measure, system, state),
       ),
