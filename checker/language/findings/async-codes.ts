@@ -39,6 +39,20 @@ export const ASYNC_CODES = {
     'one scope',
     'Tasks get different ids, unlike in any serial order',
   ),
+  'cache-outlives-execution': warning(
+    'one scope',
+    'A task makes a request only in the first execution',
+  ),
+  'background-work-dropped': warning(
+    'one scope',
+    'A timer is still pending when all tasks have ended',
+  ),
+  'invalid-statement': warning(
+    'one scope',
+    'A task catches the error of an invalid statement, and gives up',
+  ),
+  'falsy-result-passes': warning('one scope', 'An atEnd passes with a falsy result'),
+  'schedule-outdated': warning('one scope', 'A saved schedule may have meant another order'),
   'comparison-discarded': warning('one scope', 'An atEnd discards the result of a comparison'),
   'constant-result': warning('every scope', 'A task always returns the same result'),
   'random-not-explored': warning('one scope', 'Only one sequence of random numbers was explored'),
