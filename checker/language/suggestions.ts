@@ -1,6 +1,7 @@
 /** "Did you mean …?" suggestions for mistyped names in error messages. */
 
 import { closest, distance } from 'fastest-levenshtein';
+import { minBy } from './collections.ts';
 import { ModelError } from './errors.ts';
 
 /** The candidate most similar to a mistyped name, ignoring case; undefined if more than half of the letters differ. */
@@ -13,9 +14,19 @@ export function nearestName(name: string, candidates: readonly string[]): string
   return isSimilar ? candidates[known.indexOf(best)] : undefined;
 }
 
+/** Fewer letters begin too many names. */
+const MIN_PREFIX = 3;
+
+/** The shortest candidate that begins with a name, ignoring case. */
+function completionOf(name: string, candidates: readonly string[]): string | undefined {
+  const prefix = name.toLowerCase();
+  const completions = candidates.filter((one) => one.toLowerCase().startsWith(prefix));
+  return prefix.length < MIN_PREFIX ? undefined : minBy(completions, ({ length }) => length);
+}
+
 /** ` Did you mean raft?` for the end of an error message; empty if no candidate is similar. */
 export function suggestion(name: string, candidates: readonly string[]): string {
-  const guess = nearestName(name, candidates);
+  const guess = completionOf(name, candidates) ?? nearestName(name, candidates);
   return guess === undefined ? '' : ` Did you mean ${guess}?`;
 }
 

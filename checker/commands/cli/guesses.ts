@@ -52,10 +52,7 @@ export function unknownSpec(name: string, specs: readonly Spec[], first?: Spec):
   const input = name.toLowerCase();
   const intended = intendedName(name, names) ?? names.find((one) => initialsOf(one) === input);
   if (intended !== undefined) return `${start} Did you mean ${intended}?`;
-  const hasWord = (text = '') =>
-    `-${text.toLowerCase().replaceAll(/\W/g, '-')}`.includes(`-${input}`);
-  const related = specs.filter((spec) => hasWord(spec.name) || hasWord(spec.section));
-  const lines = groupBySection(related).map(
+  const lines = groupBySection(relatedSpecs(input, specs)).map(
     ([section, members]) =>
       `\n  ${section && `${section}: `}${members.map((spec) => spec.name).join(', ')}`,
   );
@@ -63,6 +60,17 @@ export function unknownSpec(name: string, specs: readonly Spec[], first?: Spec):
   if (input === 'list' || names.length > MAX_LISTED)
     return `${start}${suggestion(name, names)} ${listAdvice()}`;
   return unknownName('spec', name, names);
+}
+
+/** The specs whose name or section has a word that begins with the input. If a name does, a section must have it as its first word. */
+function relatedSpecs(input: string, specs: readonly Spec[]): readonly Spec[] {
+  const word = `-${input.replace(/(?<=...)s$/, '')}`;
+  const wordsOf = (text = '') => `-${text.toLowerCase().replaceAll(/\W/g, '-')}`;
+  const isNamed = ({ name }: Spec) => wordsOf(name).includes(word);
+  const isTopic = ({ section }: Spec) => wordsOf(section?.replace(/^[\d\W]+/, '')).startsWith(word);
+  return specs.some(isNamed)
+    ? specs.filter((spec) => isNamed(spec) || isTopic(spec))
+    : specs.filter(({ section }) => wordsOf(section).includes(word));
 }
 
 const NUMBERS = ['one', 'two', 'three', 'four'];
