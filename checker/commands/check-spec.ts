@@ -69,8 +69,7 @@ export async function checkSpec(
   for (const [index, configuration] of configurations.entries()) {
     const result = await (jobs[index] ?? search(configuration));
     results.push(result);
-    const isCutShort = !result.complete && result.outcome === 'inconclusive';
-    if (isCutShort || (!keepGoing && violates(result, expected))) break;
+    if (isCutShort(result) || (!keepGoing && violates(result, expected))) break;
   }
   const deadline = new Deadline(remainingLimits(limits, results).seconds, signal);
   const tested = await withVariantEvidence(configurations, results, { ...options, variants });
@@ -87,10 +86,20 @@ export async function checkSpec(
     hasDeclaredSettings: configurations.every((scope) => scope.hasDeclaredSettings),
     uncheckedProperties: configurations[0]!.unchecked?.map(({ name }) => name),
     omittedScopes: configurations[0]!.omittedScopes,
+    // A time budget goes on to search those scopes.
+    unstartedScopes: hasTimeBudget ? [] : unstartedScopes(configurations, results),
     limits,
     declaredLimit,
     seed,
   };
+}
+
+const isCutShort = ({ complete, outcome }: CheckResult): boolean =>
+  !complete && outcome === 'inconclusive';
+
+function unstartedScopes(scopes: readonly Configuration[], results: readonly CheckResult[]) {
+  const rest = results.some(isCutShort) ? scopes.slice(results.length) : [];
+  return rest.flatMap(({ scope }) => scope ?? []);
 }
 
 /** After a pass of the original model, searches the variants that may refute a warning, within the limits that remain. */

@@ -1,10 +1,13 @@
 /** Explains the counterexamples that may be due to the settings of a fault. */
 
 import { UNLIMITED } from '../../language/model/parameters.ts';
+import { FAULT_TABLE } from '../../language/spec/fault-table.ts';
 import { faultSettingsOf } from '../../language/spec/faults.ts';
+import { escapeInvisible } from '../../language/values/escape.ts';
 import { joinNames } from '../../language/values/format.ts';
 import { downAtEnd } from '../../search/trace/phrases.ts';
 import type { Trace } from '../../search/trace/trace.ts';
+import { pluralise } from './numbers.ts';
 import { type CheckReport, expectationOf, failureToShow } from './outcome.ts';
 
 /** A variant that fails as expected needs no advice, since its budgets are deliberate. */
@@ -16,6 +19,19 @@ export function budgetAdvice(report: CheckReport): readonly string[] {
     const isShownLoop = property === failureToShow(report) && property.path?.loop !== undefined;
     return [...uncountedFaults(trace), ...(isShownLoop ? missingRestarts(trace) : [])];
   });
+}
+
+/** The line that says which faults a violation does not need. It is not wrapped, so that its command can be copied. */
+export function lowerBudgetLines({ lowerBudgets }: CheckReport): readonly string[] {
+  const [first, ...others] = lowerBudgets?.budgets ?? [];
+  if (first === undefined) return [];
+  const [fault, budget] = first;
+  const [one, many] = FAULT_TABLE[fault].nouns;
+  const condition =
+    budget > 0
+      ? `with only ${pluralise(budget, one, many)}`
+      : `without a ${one}${others.length > 0 ? ' or any other fault' : ''}`;
+  return [escapeInvisible(`  This also happens ${condition}: ${lowerBudgets?.command}`)];
 }
 
 const uncountedFaults = (trace: Trace): readonly string[] =>

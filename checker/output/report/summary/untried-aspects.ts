@@ -10,15 +10,20 @@ import {
 } from '../../../search/semantics/process-step.ts';
 import { initialTimers } from '../../../search/semantics/protocol-system.ts';
 
-/** Returns entries for the line "Not checked". */
+/** Returns entries for the line "Not checked". @param progressSpec the spec that checks the progress of the same model, if there is one */
 export function findUntriedAspects(
   scopes: readonly Configuration[],
   { properties }: CheckResult,
+  progressSpec?: string,
 ): readonly string[] {
-  if (scopes[0]?.model.kind !== 'protocol') return [];
+  const hasProgress = properties.some(showsProgress);
+  const isUnchecked = scopes[0]?.model.kind === 'protocol' && !hasProgress;
+  const progress = progressSpec
+    ? `${hasProgress ? 'further ' : ''}progress (see ${progressSpec})`
+    : isUnchecked && 'progress';
   return [
     ...(scopes.some(hasTimersInPhase) ? ['other phases of timers'] : []),
-    ...(properties.some(showsProgress) ? [] : ['progress']),
+    ...(progress ? [progress] : []),
   ];
 }
 

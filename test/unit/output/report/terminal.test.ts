@@ -96,7 +96,7 @@ test('what was not checked follows the traces, directly before the verdict', () 
   expect(report).toContain(`a witness
 
   Search: breadth-first (1,234,567 distinct states), without symmetry reduction.
-  Not checked: larger sizes (--for 10m). Only --all checks: torn writes.
+  Not checked: larger sizes (--for 10m). Skipped: torn writes (--all).
   Known not to survive lost disks: --variant wiped
 
   HOLDS`);

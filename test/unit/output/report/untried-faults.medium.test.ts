@@ -47,7 +47,7 @@ async function followAdvice(specs: SpecSource, ...args: readonly string[]) {
   const files = new Map([['store.ts', '']]);
   const { out, code } = await run(['check', ...args, '--details'], specs, { files });
   expect(code).toBe(0);
-  const faults = /Not checked: (?!larger|progress)(.*?)\.(?! Only)/.exec(
+  const faults = /Not checked: (?!larger|progress)(.*?)\.(?! Skipped)/.exec(
     out.replaceAll(/\s+/g, ' ').replaceAll(/; (progress|larger sizes \(.*?\))/g, ''),
   )?.[1];
   const command = /To add a fault: npm run check (.+)/.exec(out)?.[1]?.replace(' -- ', ' ');
@@ -68,14 +68,14 @@ test.each<[Spec['scopes'], string, string, number]>([
   [{ calm: {}, rough: common }, 'tornWrite, diskLoss, partitions=one-way', '--set tornWrite=1', 1],
   [
     { rough: { ...common, tornWrite: 0, diskLoss: 1 }, deep: { ...reboot, tornWrite: 1 } },
-    'partitions=one-way. Only --all checks: tornWrite, 1 slow scope',
+    'partitions=one-way. Skipped: tornWrite, 1 slow scope (--all)',
     '--set partitions=one-way',
     0,
   ],
   [{ any: { network: 'any', ...reboot } }, 'tornWrite, diskLoss', '--set tornWrite=1', 1],
   [
     { calm: {}, deep: { ...reboot, loss: 1 } },
-    'tornWrite, duplication, partition, pause, diskLoss. Only --all checks: crash, restart, loss, 1 slow scope',
+    'tornWrite, duplication, partition, pause, diskLoss. Skipped: crash, restart, loss, 1 slow scope (--all)',
     '--set crash=1 --set restart=1 --set tornWrite=1',
     1,
   ],
@@ -86,8 +86,11 @@ test.each<[Spec['scopes'], string, string, number]>([
     0,
   ],
   [
-    { calm: {}, timed: { synchronous: true }, deep: { ...common, tornWrite: 1, diskLoss: 1 } },
-    'late. Only --all checks: crash, restart, tornWrite, loss, duplication, partition, pause, diskLoss, 1 slow scope',
+    {
+      timed: { synchronous: true },
+      deep: { ...common, synchronous: true, tornWrite: 1, diskLoss: 1 },
+    },
+    'late. Skipped: crash, restart, tornWrite, loss, duplication, partition, pause, diskLoss, 1 slow scope (--all)',
     '--set late=1',
     0,
   ],
