@@ -1,5 +1,5 @@
 import { expect, test } from 'vitest';
-import { eachPair, invariant, spec, vocabulary } from '../../../../checker/index.ts';
+import { atMostOverall, eachPair, invariant, spec, vocabulary } from '../../../../checker/index.ts';
 import { checkCommand } from '../../commands/cli/fake-io.ts';
 
 const { role, protocol, step, sendAll } = vocabulary<{ kind: 'news'; version: number }, 'node'>();
@@ -34,4 +34,22 @@ test.each([
   const { code, out } = await checkCommand(newsSpec, option, limit, '--format', 'json');
   expect(code).toBe(3);
   expect(JSON.parse(out)).toMatchObject(expected);
+});
+
+test('a refusal names every bound that reads the network or the faults', async () => {
+  const bounded = spec(model, {
+    about: 'bounds that this search cannot apply',
+    network: 'any',
+    properties: [invariant('two nodes', ({ node }) => node.size === 2)],
+    bounds: {
+      sent: atMostOverall(2, (_, { inFlight }) => inFlight.size),
+      nodes: atMostOverall(2, ({ node }) => node.size),
+      crashes: atMostOverall(1, (_, { faults }) => faults.crash),
+    },
+  });
+  const { code, err } = await checkCommand(bounded);
+  expect(code).toBe(2);
+  expect(err.replaceAll(/\s+/g, ' ')).toContain(
+    'bound "sent" reads inFlight and bound "crashes" reads faults, which a search with network=any does not represent. Set sent=unlimited,crashes=unlimited,',
+  );
 });
