@@ -1,6 +1,13 @@
 import type { Spec } from '../../../checker/index.ts';
+import { compareWithEndlessHistory } from './any-network/endless-history.ts';
+import {
+  asymmetricHistorySpec,
+  compareUnlessRejected,
+  learnerSpec,
+} from './any-network/learner-protocols.ts';
 import { compareWithCovering, majoritySpec } from './any-network/majorities.ts';
 import { anyNetworkSpec, anyNetworkSpecWithTimers } from './any-network/protocols.ts';
+import { compareWithoutShifts, risingSpec } from './any-network/rising-protocols.ts';
 import { earlyReplySpec, roundSpec } from './any-network/round-protocols.ts';
 import { signedSpec } from './any-network/signed-protocols.ts';
 import { compareWithNaive, diskFaults } from './disk-faults/compare.ts';
@@ -73,6 +80,28 @@ export const FAMILIES: readonly Family[] = [
   { name: 'any-network-rounds', draw: roundSpec, weight: 1, trials: 1 },
   { name: 'any-network-replies', draw: earlyReplySpec, weight: 1, trials: 1 },
   { name: 'any-network-signed', draw: signedSpec, weight: 1, trials: 1 },
+  { name: 'any-network-learners', draw: learnerSpec, weight: 1, trials: 1 },
+  {
+    name: 'any-network-asymmetric-history',
+    draw: asymmetricHistorySpec,
+    weight: 1,
+    trials: 1,
+    ownComparison: compareUnlessRejected,
+  },
+  {
+    name: 'any-network-endless-history',
+    draw: anyNetworkSpec,
+    weight: 1,
+    trials: 1,
+    ownComparison: compareWithEndlessHistory,
+  },
+  {
+    name: 'any-network-rising',
+    draw: risingSpec,
+    weight: 1,
+    trials: 1,
+    ownComparison: compareWithoutShifts,
+  },
   {
     name: 'majorities',
     draw: majoritySpec,

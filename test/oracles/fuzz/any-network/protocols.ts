@@ -1,5 +1,5 @@
 // Tiny protocols with terms, so that messages become stale, and stale ones have equal effects.
-import { Record, Set } from 'immutable';
+import { type List, Record, Set } from 'immutable';
 import {
   atMost,
   atMostOverall,
@@ -33,13 +33,13 @@ export interface Local {
   readonly who: ProcessId | null;
 }
 
-type Locals = { readonly [Name in RoleName]: Local };
-type Fact = { readonly by: ProcessId; readonly term: number };
-type History = { readonly seen: Set<Fact> } | undefined;
+export type Locals = { readonly [Name in RoleName]: Local };
+export type Fact = { readonly by: ProcessId; readonly term: number };
+export type History = { readonly seen: Set<Fact> | List<Fact> } | undefined;
 type Subject = ProtocolSubject<Locals, History>;
 
 const { role, protocol, step, sendAll, start, stop } = vocabulary<Message, RoleName, string>();
-const FIRST: Local = { term: 0, x: 0, who: null };
+export const FIRST: Local = { term: 0, x: 0, who: null };
 const LocalRecord = Record(FIRST, 'Local');
 
 /** One entry of a role's table of steps. */
@@ -66,7 +66,7 @@ function stepBy(
   return step(next, sendAll(receivers, { kind: rule.kind, term: next.term }), rule.timers);
 }
 
-function roleOf(random: RandomSource, name: RoleName, timerCount: number) {
+export function roleOf(random: RandomSource, name: RoleName, timerCount: number) {
   const timers = times(timerCount, (index) => `t${index}`);
   const { below, oneIn, pick } = random;
   const made = pick<(local: Local) => Local>((local) => local, LocalRecord);
@@ -129,7 +129,7 @@ function roleOf(random: RandomSource, name: RoleName, timerCount: number) {
 }
 
 /** No history, facts that accumulate, or one that keeps only the latest fact. */
-function withHistory(
+export function withHistory(
   random: RandomSource,
   model: Protocol<Locals, unknown>,
 ): Protocol<Locals, unknown, History> {
@@ -229,9 +229,10 @@ export function specWith(
   random: RandomSource,
   bare: Protocol<Locals, unknown>,
   hasTimers = false,
+  addHistory = withHistory,
 ): Spec {
   const { below, oneIn, pick } = random;
-  const model = withHistory(random, bare);
+  const model = addHistory(random, bare);
   const crash = pick<number | 'unlimited'>(0, 0, 1, hasTimers ? 'unlimited' : 2, 'unlimited');
   return spec<Subject, unknown, string>(model, {
     about: 'a tiny protocol',

@@ -1,5 +1,13 @@
 import { expect, test } from 'vitest';
-import { observe, type ProcessId, type Spec, spec, vocabulary } from '../../../../checker/index.ts';
+import {
+  atMostOverall,
+  observe,
+  type ProcessId,
+  reachable,
+  type Spec,
+  spec,
+  vocabulary,
+} from '../../../../checker/index.ts';
 import { configure } from '../../../../checker/language/spec/configuration.ts';
 import { permutationsOf } from '../../../../checker/language/values/combinations.ts';
 import type { tuning } from '../../../../checker/search/covering/tuning.ts';
@@ -24,6 +32,16 @@ function expectViews(one: Spec, count: number, settings: Partial<typeof tuning> 
 
 const definition = { about: 'a pattern', properties: [], network: 'any' } as const;
 
+const once = role<boolean>({
+  initial: () => false,
+  durable: 'everything',
+  actions: { act: (done) => !done && step(true) },
+});
+const pair = protocol({
+  name: 'pair',
+  roles: () => ({ one: { count: 1, role: once }, other: { count: 1, role: once } }),
+});
+
 test('requests that differ only in the replies that they cause are not equivalent', () => {
   const one = role<string>({
     initial: () => '',
@@ -46,12 +64,7 @@ test('requests that differ only in the replies that they cause are not equivalen
 });
 
 test('an event that leaves the history unchanged is not silent if a later one can undo it', () => {
-  const once = role<boolean>({
-    initial: () => false,
-    actions: { act: (done) => !done && step(true) },
-  });
-  const roles = { one: { count: 1, role: once }, other: { count: 1, role: once } };
-  const model = observe(protocol({ name: 'last', roles: () => roles }), {
+  const model = observe(pair, {
     initial: { seen: 'one' },
     note: { one: () => 'one', other: () => 'other' },
     record: (_, seen: string) => ({ seen }),
@@ -144,3 +157,32 @@ test.each([1, 2, 3, 4])(
     });
   },
 );
+
+test('the search restarts if a property reads isUp only in its last state', () => {
+  const downAtLast = spec(pair, {
+    ...definition,
+    faults: { crash: 'unlimited', restart: 'unlimited' },
+    properties: [
+      reachable('down at last', ({ one }, { isUp }) => one.some((done, id) => done && !isUp(id))),
+    ],
+  });
+  expectViews(downAtLast, 4, { unguessed: 200 });
+});
+
+test('the search restarts if a bound reads a local state only after an event', () => {
+  const model = observe(pair, {
+    initial: { seen: 'nothing' },
+    note: { other: () => true },
+    record: () => ({ seen: 'event' }),
+  });
+  // The event is allowed only after a silent step of the first process.
+  const ordered = spec(model, {
+    ...definition,
+    bounds: {
+      early: atMostOverall(0, (state, { history }) =>
+        Number(history.seen === 'event' && state.one.includes(false)),
+      ),
+    },
+  });
+  expectViews(ordered, 3, { unguessed: 200 });
+});
