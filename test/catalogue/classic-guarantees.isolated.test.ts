@@ -59,7 +59,7 @@ describe.each<{ spec: Spec; scope: string; bugs: Record<string, string> }>([
   },
   {
     spec: fencingSpec,
-    scope: 'each fault once',
+    scope: 'any network',
     bugs: {
       'Mutual exclusion': 'storage-ignores-tokens',
       Fencing: 'fence-in-memory',

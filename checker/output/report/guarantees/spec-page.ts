@@ -1,6 +1,7 @@
 /** Generates the page of a spec in Markdown: its guarantees, its scopes, and its variants with their diagrams. */
 
 import { ownValue } from '../../../language/collections.ts';
+import { UNLIMITED } from '../../../language/model/parameters.ts';
 import type { Subject } from '../../../language/model/subject.ts';
 import { termName } from '../../../language/property/fairness.ts';
 import type { Property } from '../../../language/property/property.ts';
@@ -106,7 +107,10 @@ function scopeRows(spec: Spec, results: SpecResults): readonly (readonly string[
     [kind === 'protocol' ? faultSettingsOf(spec) : faults].flat().includes(setting);
   return results.scopes.map((scope) => {
     const { name, parameters, states } = scope;
-    const settings = headingSettings({ ...spec, parameters }, isAsync);
+    // A bound that only other scopes give a limit says nothing about this one.
+    const settings = headingSettings({ ...spec, parameters }, isAsync).filter(
+      ([key, value]) => value !== UNLIMITED || spec.bounds[key]?.limit !== UNLIMITED,
+    );
     const cells = [false, true].map((side) => settings.filter(([key]) => isFault(key) === side));
     const isDeep = name !== null && deepScopesOf(spec).includes(name);
     return [
