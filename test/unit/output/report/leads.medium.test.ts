@@ -55,7 +55,7 @@ describe('scopes that --set blocks', () => {
     const { text, out } = await checkCommand(subject, '--set=nodes=4', '--max-states=20');
     expect(text).toContain(FOLDED);
     expect(text).not.toContain('[blocked-scope');
-    expect(out).not.toMatch(/^ {2}(one|two) +1 state/m);
+    expect(out).not.toMatch(/^ {2}(one|two) /m);
     expect(out.replaceAll(/\s+/g, ' ')).toMatch(HINT);
     expect(text).toContain("Not started: 'four nodes', 'last'.");
   });
