@@ -92,7 +92,7 @@ export function logLinesForStep(
     process: projection.nameOf(processIndex),
     before: projection.state({ processIndex, local: steps[0]!.before }),
     ...(action !== undefined && { act: action }),
-    ...(input !== undefined && { input }),
+    ...(action !== undefined && input !== undefined && { input }),
     ...(received && { receives: projection.message(received) }),
     ...(kind === 'restart' && { restarts: true }),
     sends: logged

@@ -1,6 +1,6 @@
 /** The events that an application feeds to a process of `holds/core`, and how each becomes a step of the model. */
 
-import { ModelError } from '../../language/errors.ts';
+import { describeValue, ModelError } from '../../language/errors.ts';
 import type { Message } from '../../language/model/effects.ts';
 import type { ProtocolInstance } from '../../language/model/instance.ts';
 import { requireKnown, unknownName } from '../../language/suggestions.ts';
@@ -43,6 +43,12 @@ export function findProcessIndex(
   return processes.findIndex(({ id }) => String(id) === selfId);
 }
 
+/** Whether an event is of one kind. One that is built from a row may also have the fields of the other kinds, as null or false. */
+const has = <Field extends string>(
+  event: Event<Message>,
+  field: Field,
+): event is Extract<Event<Message>, Record<Field, unknown>> => Boolean(Reflect.get(event, field));
+
 /** Returns a function that computes the possible states of a process after an event. */
 export function createEventHandler(
   { processes, roles }: ProtocolInstance,
@@ -66,17 +72,21 @@ export function createEventHandler(
     return message as Message;
   };
   return (from: ReachedState, event: Event<Message>): readonly ReachedState[] => {
-    if ('restarts' in event) return processSteps.restart(from, 0);
-    if ('disconnected' in event) {
+    if (has(event, 'restarts')) return processSteps.restart(from, 0);
+    if (has(event, 'disconnected')) {
       const peer = processSteps.idOf(event.disconnected);
       return processSteps.notify(from, { peer, reconnected: event.reconnected });
     }
-    if ('receives' in event) {
+    if (has(event, 'receives')) {
       const message = parseMessage(event.receives);
       const envelope = { from: processSteps.idOf(event.from), to, message };
       return processSteps.receive(from, envelope, undefined, 0);
     }
     const { act, input } = event;
+    if (typeof act !== 'string')
+      throw new ModelError(
+        `The event is ${describeValue(event)}; it must have a value for act, receives, disconnected or restarts.`,
+      );
     const timers = Object.hasOwn(actions, act) ? from.timers : { ...from.timers, [act]: 0 };
     return processSteps.act({ ...from, timers }, act, 0, () => {
       if (input === undefined)
