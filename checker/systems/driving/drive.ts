@@ -3,7 +3,7 @@
  * compares the two after every step.
  */
 
-import { UsageError } from '../../language/errors.ts';
+import { describeValue, UsageError } from '../../language/errors.ts';
 import type { ProtocolInstance, ProtocolProcess } from '../../language/model/instance.ts';
 import type { Envelope, World } from '../../language/model/subject.ts';
 import { withObjects } from '../../language/spec/mutable-views.ts';
@@ -26,7 +26,7 @@ const flushPromises = () => new Promise<void>((resolve) => void realSetImmediate
 /**
  * Drives an implementation through an execution.
  * @throws the error of `compare` or of a handler, prefixed with the steps so far
- * @throws UsageError if the driver lacks a handler, or has one that the model does not know
+ * @throws UsageError if the driver lacks `compare` or a handler, or has one that the model does not know
  */
 export async function drive(testCase: TestCase, driver: Driver): Promise<void> {
   const divergence = await findDivergence(testCase, driver);
@@ -36,12 +36,17 @@ export async function drive(testCase: TestCase, driver: Driver): Promise<void> {
 
 /**
  * Finds the first step at which an implementation diverges from an execution, where 0 is the initial state; undefined if it never does.
+ * In that case it warns if `compare` could not have noticed a difference.
  * @throws UsageError as `drive` does
  */
 export async function findDivergence(
   testCase: TestCase,
   driver: Driver,
 ): Promise<{ readonly number: number; readonly error: unknown } | undefined> {
+  if (typeof driver.compare !== 'function')
+    throw new UsageError(
+      `Invalid driver: compare is ${describeValue(driver.compare)}; it must be a function next to roles, such as (state) => expect(…).`,
+    );
   rejectUnknownHandlers(testCase.protocol, driver);
   const session = new DriverSession(testCase, driver);
   for (let number = 0; number <= testCase.execution.steps.length; number++) {
@@ -54,6 +59,11 @@ export async function findDivergence(
       return { number, error };
     }
   }
+  const { unchecked } = session;
+  if (unchecked.length > 0)
+    console.warn(
+      `${testCase.configuration.spec}, "${testCase.goalNames[0]}": ${unchecked.join(' ')}`,
+    );
   return undefined;
 }
 
@@ -68,6 +78,9 @@ class DriverSession {
   readonly #payloads = new Map<Envelope, unknown>();
   /** The messages of these processes since the last comparison. */
   #sent: readonly Envelope[] = [];
+  #lastCompared = 0;
+  /** The first step after which `compare` returned false. That is no failure, because a guard does the same: `isUp && expect(…)`. */
+  #firstFalse: number | undefined;
 
   constructor({ execution, protocol }: TestCase, driver: Driver) {
     this.#steps = execution.steps;
@@ -79,6 +92,38 @@ class DriverSession {
     );
   }
 
+  /** The sentences that say what the whole execution has left unchecked. */
+  get unchecked(): readonly string[] {
+    const sentences: string[] = [];
+    if (this.#firstFalse !== undefined)
+      sentences.push(
+        `compare returned false ${this.#describe(this.#firstFalse)}, but only an exception fails the test. Assert with expect, and write a guard as an if statement.`,
+      );
+    if (this.#steps.length > 0 && this.#lastCompared === 0)
+      sentences.push(
+        `compare ran after no step, because a timer was always due, such as ${this.#dueTimer(1)} ${this.#describe(1)}. Only an exception fails the test, so it passes anyway. Start the timer with at least 1 tick, or model it as an action.`,
+      );
+    return sentences;
+  }
+
+  #describe(number: number): string {
+    const step = this.#steps[number - 1];
+    return step
+      ? `after step ${number} (${descriptionOf(step.transition)})`
+      : 'in the initial state';
+  }
+
+  /** A timer of the implementation that is due after a step, such as `poll of server`. */
+  #dueTimer(number: number): string | undefined {
+    // The model is a protocol, so its world has this type.
+    const world = this.#views[number]!.world as World<unknown>;
+    return this.#implemented.flatMap(({ id, role }) =>
+      Object.keys(role.timers ?? {})
+        .filter((timer) => world.isUp(id) && world.remaining(id, timer) === 0)
+        .map((timer) => `${timer} of ${id}`),
+    )[0];
+  }
+
   /**
    * The driver's handler for a step; undefined if the implementation does nothing.
    * @throws UsageError if a required handler is missing
@@ -88,7 +133,8 @@ class DriverSession {
     if (step === undefined) return undefined;
     const { transition } = step;
     // A `late` transition is a tick that passes although messages are overdue.
-    if (transition.kind === 'tick' || transition.kind === 'late') return this.#driver.tick;
+    if (transition.kind === 'tick' || transition.kind === 'late')
+      return () => this.#driver.tick?.();
     const process = this.#implemented.find(
       ({ id }) => 'process' in transition && String(id) === transition.process,
     );
@@ -115,22 +161,15 @@ class DriverSession {
 
   async compare(number: number): Promise<void> {
     const { view, world } = this.#views[number]!;
-    // The model is a protocol, so its world has this type.
-    if (isTimerDue(this.#implemented, world as World<unknown>)) return;
+    if (this.#dueTimer(number) !== undefined) return;
     const sent = this.#sent;
     this.#sent = [];
-    await this.#driver.compare(view, sent, world);
+    this.#lastCompared = number;
+    if ((await this.#driver.compare(view, sent, world)) === false) this.#firstFalse ??= number;
   }
 }
 
 type Handler = () => unknown;
-
-const isTimerDue = (processes: readonly ProtocolProcess[], world: World<unknown>): boolean =>
-  processes.some(
-    ({ id, role }) =>
-      world.isUp(id) &&
-      Object.keys(role.timers ?? {}).some((timer) => world.remaining(id, timer) === 0),
-  );
 
 /** The path of a step's handler within a role's driver, and its arguments. */
 interface HandlerCall {
@@ -149,8 +188,10 @@ function bindHandler(
   transition: Transition,
   { roles }: Driver,
 ): Handler | undefined {
-  const handler = [role, ...path].reduce<unknown>((parent, name) => Object(parent)[name], roles);
-  if (typeof handler === 'function') return () => handler(...input);
+  const fieldOf = (parent: unknown, name: string): unknown => Object(parent)[name];
+  const owner = [role, ...path.slice(0, -1)].reduce(fieldOf, roles);
+  const handler = fieldOf(owner, path.at(-1)!);
+  if (typeof handler === 'function') return () => handler.apply(owner, input);
   if (isOptional) return undefined;
   const alternative = path.length > 1 ? '' : `, or disable the fault: { set: { ${path[0]}: 0 } }`;
   throw new UsageError(
@@ -219,6 +260,8 @@ function prefixWithSteps(error: unknown, testCase: TestCase, step: number): unkn
   const { spec } = testCase.configuration;
   const steps = stepsToText(traceOfTestCase(testCase, step));
   const where = step === 0 ? 'in the initial state' : `after step ${step}:\n\n${steps}\n`;
-  error.message = `The implementation differs from ${spec} ${where}\n${error.message}`;
+  const value = `The implementation differs from ${spec} ${where}\n${error.message}`;
+  // An assignment would throw for a DOMException, such as an AbortError, whose message is a getter.
+  Reflect.defineProperty(error, 'message', { value, writable: true, configurable: true });
   return error;
 }

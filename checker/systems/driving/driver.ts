@@ -50,8 +50,8 @@ export interface Driver<S extends Subject = Subject, M extends Message = Message
   readonly tick?: () => unknown;
   /**
    * Compares the implementation with the model, with Vitest's own `expect`. Called in the initial state and after each step, but not while
-   * a timer of a driven role is due: real timers do not wait.
-   * @param sent the messages that the driven roles should have sent since the last call
+   * a timer of a driven role is due: real timers do not wait. Only an exception fails the test.
+   * @param sent the messages that the driven roles should have sent since the last call, without their start-up messages
    */
   readonly compare: (state: S['view'], sent: readonly Envelope<M>[], world: S['world']) => unknown;
 }
