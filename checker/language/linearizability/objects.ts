@@ -1,8 +1,9 @@
 /** The built-in sequential specifications against which linearizability is checked: registers, a counter, a queue, a map and a lock. */
 
 import { List, Map } from 'immutable';
+import { isBytes } from '../values/native-types.ts';
 import type { ProcessId } from '../values/process-id.ts';
-import { isSame } from './equality.ts';
+import { hasSameContent } from './contents.ts';
 import type { Call, SequentialObject } from './sequential-object.ts';
 
 /** The response to a call that returns no value. With `okIsAnything`, a real store may return any value in its place. */
@@ -53,7 +54,7 @@ export const casRegister = <Value>(
     if (call.kind === 'read') return [value, value];
     if (call.kind === 'write') return [call.value, OK];
     if (call.kind !== 'compareAndSet') return unknownCall(call);
-    return isSame(call.expected, value) ? [call.value, true] : [value, false];
+    return hasSameContent(call.expected, value) ? [call.value, true] : [value, false];
   },
 });
 
@@ -103,9 +104,13 @@ export const keyValueMap = <Key, Value>(): SequentialObject<
   okIsAnything: true,
   initial: Map(),
   apply: (entries, call) => {
-    if (call.kind === 'put') return [entries.set(call.key, call.value), OK];
-    if (call.kind === 'remove') return [entries.remove(call.key), OK];
-    return call.kind === 'get' ? [entries, entries.get(call.key) ?? null] : unknownCall(call);
+    // Immutable.js compares dates by content, but bytes by identity.
+    const key = isBytes(call.key)
+      ? (entries.findKey((_, other) => hasSameContent(other, call.key)) ?? call.key)
+      : call.key;
+    if (call.kind === 'put') return [entries.set(key, call.value), OK];
+    if (call.kind === 'remove') return [entries.remove(key), OK];
+    return call.kind === 'get' ? [entries, entries.get(key) ?? null] : unknownCall(call);
   },
   key: ({ key }) => key,
 });

@@ -1,3 +1,4 @@
+import { toContents } from '../../language/linearizability/contents.ts';
 import { keyOf } from '../../language/linearizability/equality.ts';
 import { pluralise } from '../../output/report/numbers.ts';
 import { type CheckedHistory, checkHistory, type HistoryOptions } from './check-history.ts';
@@ -31,7 +32,7 @@ export function checkHistoryFile(
 }
 
 function keyNotes({ calls }: FileHistory, { object }: HistoryModule): readonly string[] {
-  const keys = new Set(calls.map(({ key, call }) => keyOf(key ?? object.key?.(call))));
+  const keys = new Set(calls.map(({ key, call }) => keyOf(toContents(key ?? object.key?.(call)))));
   return keys.size > 1
     ? [`The history has ${keys.size} keys, which were checked independently.`]
     : [];

@@ -3,8 +3,9 @@
  * result.
  */
 
+import { groupBy } from '../../language/collections.ts';
 import { callNamed } from '../../language/errors.ts';
-import { formatResult } from '../../language/linearizability/format-call.ts';
+import { formatCall, formatResult } from '../../language/linearizability/format-call.ts';
 import { OK } from '../../language/linearizability/objects.ts';
 import type {
   AnyObject,
@@ -25,9 +26,11 @@ import { formatModelValue } from '../../language/values/format.ts';
 import { clip, table } from '../../output/report/layout.ts';
 import { count, pluralise } from '../../output/report/numbers.ts';
 import { drawContradiction } from './contradiction-diagram.ts';
+import { withEmptyResponses } from './empty-responses.ts';
 import { findContradiction } from './find-contradiction.ts';
 import { normalizeCall, normalizeObject } from './normalize-responses.ts';
-import { anObject, type RecordedCall } from './recorded-call.ts';
+import { anInterval, anObject, type RecordedCall } from './recorded-call.ts';
+import { SharedInstances } from './shared-instances.ts';
 
 /** Options of `checkHistory`. */
 export interface HistoryOptions {
@@ -45,6 +48,8 @@ export interface CheckedHistory {
   readonly contradiction: readonly RecordedCall[];
   /** An SVG diagram of the contradiction and the calls that are concurrent with it. */
   readonly picture?: string;
+  /** The sentences of `text` that say what a pass has not checked; absent if there are none. */
+  readonly unchecked?: readonly string[];
 }
 
 /** The capacity of a `Set`. */
@@ -55,7 +60,7 @@ const aCall = a(
   (value) => isObject(value) && isObject(value['call']) && typeof value['from'] === 'number',
 );
 const EXPECTED = {
-  history: listOf(aCall),
+  history: listOf((call, path) => aCall(call, path) ?? anInterval(call, path)),
   object: anObject,
   options: fields({ limits: optional(fields({ states: optional(aNumber) })) }),
 };
@@ -78,15 +83,20 @@ export function checkHistory<C extends Call, Response, State>(
 ): CheckedHistory {
   validateArguments('checkHistory', EXPECTED, { history, object, options });
   const maxStates = Math.min(options.limits?.states ?? 1_000_000, MAX_SET_SIZE);
+  const instances = new SharedInstances();
   // The object is only called with calls of this history, and with states that it returned.
-  const specification = normalizeObject(object as unknown as AnyObject);
+  const specification = normalizeObject(object as unknown as AnyObject, instances);
   const restoreBuiltIns = patchBuiltIns();
   try {
-    const normalize = (call: RecordedCall) => normalizeCall(specification, call);
-    return callNamed(
+    const normalize = (call: RecordedCall) => normalizeCall(specification, call, instances);
+    const result = callNamed(
       () => `object "${object.name}"`,
-      () => checkCalls(history.map(normalize), specification, maxStates),
+      () =>
+        withEmptyResponses(history.map(normalize), specification, (calls, observed) =>
+          checkCalls(calls, observed, maxStates),
+        ),
     );
+    return { ...result, contradiction: instances.decode(result.contradiction) };
   } finally {
     restoreBuiltIns();
   }
@@ -107,7 +117,10 @@ function checkCalls(
   }
   if (contradiction.length === 0) {
     const text = `linearizable, with ${pluralise(completedCount, 'completed operation')}.`;
-    return { outcome: 'holds', text, contradiction };
+    const note = touchingCallsNote(calls);
+    return note === undefined
+      ? { outcome: 'holds', text, contradiction }
+      : { outcome: 'holds', text: `${text}\n  ${note}`, contradiction, unchecked: [note] };
   }
   const responses =
     contradiction.length === 1 ? 'this response' : `these ${contradiction.length} responses`;
@@ -123,6 +136,19 @@ function checkCalls(
     contradiction,
     picture: drawContradiction(title, contradiction, calls),
   };
+}
+
+/** A note if a client starts a call at the time at which it completes another. A coarse clock then hides their order. */
+function touchingCallsNote(calls: readonly RecordedCall[]): string | undefined {
+  for (const [client, own] of groupBy(calls, ({ client }) => client)) {
+    const byEnd = groupBy(own, ({ to }) => to);
+    for (const next of own) {
+      const previous = byEnd.get(next.from)?.find((other) => other !== next);
+      if (previous !== undefined)
+        return `The order of two operations of ${client} was not checked: "${clip(formatCall(previous.call), 60)}" ends at time ${next.from}, when "${clip(formatCall(next.call), 60)}" starts, so they count as concurrent. Use recorder, or a finer clock such as performance.now().`;
+    }
+  }
+  return undefined;
 }
 
 /** A hint if a response equals an argument except for its type, since many stores return only strings. */

@@ -1,6 +1,6 @@
 /** The default interpretation of history lines, which follows the conventions of Jepsen's register and key-value workloads. */
 
-import { isSame } from '../../language/linearizability/equality.ts';
+import { hasSameContent } from '../../language/linearizability/contents.ts';
 import type { Call } from '../../language/linearizability/sequential-object.ts';
 import type { HistoryEntry, HistoryLine } from './parse-entries.ts';
 
@@ -61,5 +61,5 @@ export function parseResponse(
     throw new Error(`it completes ${f}, but the process invoked ${invocation.f}`);
   if (type === 'fail') return undefined;
   if (f === 'cas' && typeof value !== 'boolean') return true;
-  return isOk && (value === null || isSame(value, invocation.value)) ? undefined : value;
+  return isOk && (value === null || hasSameContent(value, invocation.value)) ? undefined : value;
 }

@@ -1,13 +1,13 @@
 /** Turns a history file into recorded calls for `holds history`, using the user's module to interpret its lines. */
 
 import { ModelError, UsageError } from '../../language/errors.ts';
-import { isSame } from '../../language/linearizability/equality.ts';
+import { hasSameContent } from '../../language/linearizability/contents.ts';
 import type { AnyObject, Call } from '../../language/linearizability/sequential-object.ts';
 import { aFunction, optional, validateArguments } from '../../language/validators.ts';
 import { manualPage } from '../../output/report/command-line.ts';
 import { parseCustomEntries, type ReadLine } from './custom-format.ts';
 import { isInvocation, parseCall, parseResponse, withKeys } from './jepsen-conventions.ts';
-import { returnsOk } from './normalize-responses.ts';
+import { isAcquire, returnsOk } from './normalize-responses.ts';
 import {
   type PairedEntries,
   pairEntries,
@@ -95,10 +95,11 @@ export function readHistory(
     const operation = withLocation(line, () => invokedCall(invocation));
     const pending = { client: String(process), call: operation, from, ...(isKeyed && { key }) };
     if (completion === undefined || completion.type === 'info') return pending;
+    // The check decides whether null means 'ok', but would take it for a failed acquire, although the line has the type ok.
+    const isOk = () =>
+      (completion.value !== null || isAcquire(object, operation)) && returnsOk(object, operation);
     const response = withLocation(completion.line, () =>
-      answer
-        ? answer(completion)
-        : parseResponse(completion, invocation, returnsOk(object, operation)),
+      answer ? answer(completion) : parseResponse(completion, invocation, isOk()),
     );
     return completion.type === 'fail' && response === undefined
       ? []
@@ -130,6 +131,6 @@ function ignoresKeys(
   };
   const invocations = new Map(entries.filter(isInvocation).map((entry) => [entry.f, entry]));
   return [...invocations.values()].every((entry) =>
-    isSame(effectOf(entry), effectOf({ ...entry, key: 'another' })),
+    hasSameContent(effectOf(entry), effectOf({ ...entry, key: 'another' })),
   );
 }

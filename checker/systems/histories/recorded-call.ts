@@ -8,7 +8,7 @@ import type {
   Call,
   TimedCall,
 } from '../../language/linearizability/sequential-object.ts';
-import { createdWith } from '../../language/validators.ts';
+import { a, createdWith, optional, type Validator } from '../../language/validators.ts';
 import { ProcessId } from '../../language/values/process-id.ts';
 
 /** A call that a client made to a real system, with its response. */
@@ -20,6 +20,19 @@ export interface RecordedCall<C extends Call = Call, Response = unknown>
 }
 
 export const anObject = createdWith('a function such as register', 'name', 'initial', 'apply');
+
+/** Validates the times of a recorded call or transaction. An end that is not a time would be neither before nor after any other. */
+export const anInterval: Validator = (value, path) => {
+  const { from, to } = Object(value);
+  const anEnd = a(
+    `a number that is at least its from (${from}), or absent if there was no response`,
+    () => typeof to === 'number' && to >= from,
+  );
+  return (
+    a('a time', () => !Number.isNaN(from))(from, `${path}.from`) ??
+    optional(anEnd)(to, `${path}.to`)
+  );
+};
 
 /** The process id that stands for a named client. */
 export const clientId = (client: string): ProcessId =>

@@ -1,11 +1,13 @@
 import { UsageError } from '../../language/errors.ts';
+import { toContents } from '../../language/linearizability/contents.ts';
+import { formatCall } from '../../language/linearizability/format-call.ts';
 import type {
   AnyObject,
   Call,
   SequentialObject,
 } from '../../language/linearizability/sequential-object.ts';
 import { validateArguments } from '../../language/validators.ts';
-import { normalizeResponse, toPlainData } from './normalize-responses.ts';
+import { isIgnored, toPlainData } from './normalize-responses.ts';
 import { anObject, type RecordedCall } from './recorded-call.ts';
 
 /** The calls whose results the built-in specifications ignore. */
@@ -30,7 +32,10 @@ export interface Recorder<C extends Call, Response> {
     call: C & { readonly kind: Kind },
     run: () => Promise<Result> | Result,
   ) => Promise<Result>;
-  /** The calls so far, for `checkHistory` and `toBeLinearizable`. */
+  /**
+   * The calls so far, for `checkHistory` and `toBeLinearizable`.
+   * @throws the first error of the recorder itself, even if the test has caught it
+   */
   readonly history: readonly RecordedCall<C>[];
 }
 
@@ -57,25 +62,40 @@ export function recorder<C extends Call, Response, State>(
   const busyClients = new Set<string>();
   // A logical clock that orders invocations and completions as this process observes them.
   let now = 0;
+  // A test that catches timeouts catches the recorder's own errors too, and a call without a response would fit any history.
+  let failure: unknown;
+  const keepingErrors = <Value>(record: () => Value): Value => {
+    try {
+      return record();
+    } catch (error) {
+      failure ??= error;
+      throw error;
+    }
+  };
+  const invoke = (client: string, call: C): RecordedCall<C> => {
+    if (busyClients.has(client))
+      throw new UsageError(
+        `${client} starts an operation before its previous one has completed. Concurrent clients need different names.`,
+      );
+    return { client, call: toPlainData(call, () => 'The operation contains'), from: now++ };
+  };
+  const responseOf = (call: C, result: unknown) =>
+    isIgnored(anyObject, call, result)
+      ? undefined
+      : toPlainData(result, () => `${formatCall(toContents(call))} returned`);
   return {
     get history() {
+      if (failure !== undefined) throw failure;
       return [...calls.values()];
     },
     async call(client, call, run) {
-      if (busyClients.has(client))
-        throw new UsageError(
-          `${client} starts an operation before its previous one has completed. Concurrent clients need different names.`,
-        );
+      const invocation = keepingErrors(() => invoke(client, call));
       busyClients.add(client);
-      const invocation = { client, call: toPlainData(call, 'The operation contains'), from: now++ };
       calls.set(invocation.from, invocation);
       try {
         const result = await run();
-        calls.set(invocation.from, {
-          ...invocation,
-          to: now++,
-          answer: normalizeResponse(anyObject, invocation.call, result),
-        });
+        const answer = keepingErrors(() => responseOf(invocation.call, result));
+        calls.set(invocation.from, { ...invocation, to: now++, answer });
         return result;
       } catch (error) {
         if (isRefusal(error)) calls.delete(invocation.from);

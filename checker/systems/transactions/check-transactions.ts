@@ -7,6 +7,7 @@ import { a, isObject, listOf, validateArguments } from '../../language/validator
 import { escapeInvisible } from '../../language/values/escape.ts';
 import { clip } from '../../output/report/layout.ts';
 import { pluralise } from '../../output/report/numbers.ts';
+import { anInterval } from '../histories/recorded-call.ts';
 import { countConcurrency, describeConcurrency } from './concurrency.ts';
 import { ANOMALIES, type Anomaly, LEVELS, type Level } from './levels.ts';
 import { strongestLevel } from './strongest-level.ts';
@@ -30,14 +31,13 @@ export const aLevel = a(`one of '${LEVELS.join("', '")}'`, (value) =>
   LEVELS.some((level) => level === value),
 );
 
+const aTransaction = a(
+  'a recorded transaction, as returned by transactions',
+  (value) =>
+    isObject(value) && Array.isArray(value['operations']) && typeof value['from'] === 'number',
+);
 const EXPECTED = {
-  history: listOf(
-    a(
-      'a recorded transaction, as returned by transactions',
-      (value) =>
-        isObject(value) && Array.isArray(value['operations']) && typeof value['from'] === 'number',
-    ),
-  ),
+  history: listOf((value, path) => aTransaction(value, path) ?? anInterval(value, path)),
   level: aLevel,
 };
 
