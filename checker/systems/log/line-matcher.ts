@@ -5,11 +5,12 @@
 
 import { ModelError } from '../../language/errors.ts';
 import type { Envelope } from '../../language/model/subject.ts';
-import { canonicalKey } from '../../language/values/canonical-key.ts';
+import { canonicalKey, isPlain } from '../../language/values/canonical-key.ts';
 import type { InFlightMessages } from './in-flight-messages.ts';
 import type { LogEvent } from './mapping.ts';
 import { type ProcessSteps, type ReachedState, stepsOrNone } from './process-steps.ts';
 import type { Projection } from './projection.ts';
+import type { MissingKey } from './value-matcher.ts';
 
 /**
  * The reasons why a line may not match the model, in the order in which they are checked:
@@ -54,6 +55,8 @@ const MAX_GUESSED_MESSAGES = 50;
 const MAX_GUESSED_STATES = 10;
 
 export class LineMatcher {
+  /** A key that the line of the last `compare` lacks, whichever of the matching states the process is in. */
+  missingKey: MissingKey | undefined;
   readonly #steps: ProcessSteps;
   readonly #projection: Projection;
   readonly #inFlight: InFlightMessages;
@@ -74,6 +77,7 @@ export class LineMatcher {
 
   /** The states after one interpretation of a line, or the first check that it fails. */
   compare(before: Candidates, event: LogEvent, line: number): Candidates | LineMismatch {
+    this.missingKey = undefined;
     let from = before;
     let passedChecks = 0;
     for (const [kind, logged, advance] of this.#checks(event, line)) {
@@ -135,15 +139,14 @@ export class LineMatcher {
     const advanceBy =
       (step: (state: CandidateState) => readonly ReachedState[]) => (from: Candidates) =>
         from.flatMap(step).map((reached) => this.#candidate(reached));
-    const matching = (state: object) => (from: Candidates) =>
-      from.filter((candidate) => this.#projection.matches(state, candidate));
+    const matching = (state: object) => (from: Candidates) => this.#matchState(state, from);
     if (isStep(event))
       yield ['missing-send', null, (from) => from.filter((state) => this.#isFullyLogged(state))];
     if (isStep(event) || sends === undefined)
       yield ['state-before', before, (from) => this.#closeUnderUnlogged(from, line)];
     if (before !== undefined) yield ['state-before', before, matching(before)];
     if (receives !== undefined) {
-      const all = this.#inFlight.matching(this.#projection.keyOfFields(receives));
+      const all = this.#inFlight.matching(this.#inFlight.keyOf(receives));
       const received = (from: CandidateState) =>
         all.flatMap(({ message, sentIn }) => this.#steps.receive(from, message, sentIn, line));
       yield ['unsent-message', receives, advanceBy(received)];
@@ -157,10 +160,8 @@ export class LineMatcher {
       ];
     if (restarts)
       yield ['disabled-step', 'restart', advanceBy((state) => this.#steps.restart(state, line))];
-    for (const message of sentMessages(sends)) {
-      const key = this.#projection.keyOfFields(message);
-      yield ['wrong-send', message, (from) => from.flatMap((state) => this.#matchSend(state, key))];
-    }
+    for (const message of sentMessages(sends))
+      yield ['wrong-send', message, (from) => this.#matchSend(message, from)];
     if (after !== undefined) yield ['state-after', after, matching(after)];
   }
 
@@ -178,12 +179,24 @@ export class LineMatcher {
     return pendingSends.every((envelope) => this.#projection.keyOf(envelope) === '');
   }
 
-  /** Marks a message of the last step as logged. Returns no state if the step did not send such a message. */
-  #matchSend(state: CandidateState, key: string): Candidates {
-    const position = state.pendingSends.findIndex((sent) => this.#projection.keyOf(sent) === key);
-    return position < 0
-      ? []
-      : [{ ...state, pendingSends: state.pendingSends.toSpliced(position, 1) }];
+  /** The states that have the logged fields. */
+  #matchState(logged: object, from: Candidates): Candidates {
+    const matches = from.map((state) => this.#projection.match(logged, state));
+    if (!matches.includes(true))
+      this.missingKey ??= matches.find((match) => typeof match === 'object');
+    return from.filter((_, index) => matches[index]);
+  }
+
+  /** The states whose last step sent a message, which is then marked as logged. */
+  #matchSend(logged: object, from: Candidates): Candidates {
+    const key = this.#projection.keyOfFields(logged);
+    return from.flatMap((state) => {
+      const { pendingSends } = state;
+      let position = pendingSends.findIndex((sent) => this.#projection.keyOf(sent) === key);
+      if (position < 0)
+        position = pendingSends.findIndex((sent) => this.#projection.matchesMessage(logged, sent));
+      return position < 0 ? [] : [{ ...state, pendingSends: pendingSends.toSpliced(position, 1) }];
+    });
   }
 
   /** The states, and those to which unlogged actions lead. */
@@ -212,6 +225,14 @@ export class LineMatcher {
 /** Whether a line logs a new step. Otherwise it belongs to the previous one. */
 export const isStep = ({ act, receives, restarts }: LogEvent): boolean =>
   act !== undefined || receives !== undefined || restarts === true;
+
+/** Whether a line has anything to compare, besides the name of its process. */
+export const hasContent = (event: LogEvent): boolean =>
+  isStep(event) ||
+  sentMessages(event.sends).length > 0 ||
+  [event.before, event.after]
+    .flatMap((state) => (isPlain(state) ? Object.values(state) : [state]))
+    .some((field) => field !== undefined);
 
 export const sentMessages = (sends: LogEvent['sends'] = []): readonly object[] =>
   // `Array.isArray` does not narrow a readonly array.

@@ -86,7 +86,7 @@ export interface LogDefinition<Locals, M extends Message, Line> {
   readonly write?: (step: CompleteLogEvent) => unknown;
   /**
    * A number by which the lines are sorted, if those of one process are not in order. All lines are then kept in memory. The clocks of
-   * different processes need not agree.
+   * different processes need only agree if a property relies on time.
    */
   readonly order?: (line: Line) => number;
   /**

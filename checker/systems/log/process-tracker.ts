@@ -14,6 +14,7 @@ import { type Candidates, LineMatcher, type LineMismatch, sentMessages } from '.
 import type { LogEvent } from './mapping.ts';
 import { type LocalStep, type ProcessSteps, stepKindName } from './process-steps.ts';
 import type { Projection } from './projection.ts';
+import type { MissingKey } from './value-matcher.ts';
 
 /** The logged value that does not match, and the values that the model has instead. */
 export interface MismatchValues {
@@ -64,6 +65,23 @@ export class ProcessTracker {
     return this.#projection.unloggedFields(this.#candidates[0]!);
   }
 
+  /** A key of a map that the line of the last `compare` lacks. */
+  get missingKey(): MissingKey | undefined {
+    return this.#matcher.missingKey;
+  }
+
+  /** A message of its last step that no line has logged yet, whichever state the process is in, and the line of that step. */
+  get missingSend(): { readonly line: number; readonly message: Json } | undefined {
+    const missing = this.#candidates.map(({ pendingSends }) =>
+      pendingSends.find((sent) => this.#projection.keyOf(sent) !== ''),
+    );
+    if (missing.includes(undefined)) return undefined;
+    return {
+      line: this.#recentSteps.at(-1)!.line,
+      message: this.#projection.message(missing[0]!)!,
+    };
+  }
+
   /** The states after one interpretation of a line, or the first check that it fails. */
   compare(event: LogEvent, line: number): Candidates | LineMismatch {
     return this.#matcher.compare(this.#candidates, event, line);
@@ -75,8 +93,8 @@ export class ProcessTracker {
     this.#candidates = candidates.map((state) => ({ ...state, steps: [] }));
     this.#recentSteps.push(...steps);
     if (this.#recentSteps.length > 2 * RETAINED_STEPS) this.#recentSteps.splice(0, RETAINED_STEPS);
-    if (receives !== undefined) this.inFlight.arrive(this.#projection.keyOfFields(receives));
-    return { steps, sent: sentByAny(candidates) };
+    if (receives !== undefined) this.inFlight.arrive(this.inFlight.keyOf(receives));
+    return { steps, sent: sentByAny(candidates.map(sentOnPath)) };
   }
 
   /**
@@ -92,7 +110,7 @@ export class ProcessTracker {
   ): Candidates {
     if (kind === 'missing-send') return this.#candidates;
     const agreesWithLog = (state: Candidates[number]) =>
-      loggedState === undefined || this.#projection.matches(loggedState, state);
+      loggedState === undefined || this.#projection.match(loggedState, state) !== false;
     // The step itself may be right, and only one of its messages wrong.
     const sameStep = kind === 'wrong-send' ? from.filter(agreesWithLog) : [];
     if (sameStep.length > 0)
@@ -200,10 +218,11 @@ function nearest<Item>(all: readonly Item[], distance: (item: Item) => number): 
   return all.filter((_, index) => distances[index] === minimum);
 }
 
-function sentByAny(candidates: Candidates): readonly SentMessage[] {
-  const all = candidates.map(({ steps }) =>
-    steps.flatMap((sentIn) => sentIn.sent.map((message) => ({ message, sentIn }))),
-  );
+const sentOnPath = ({ steps }: Candidates[number]): readonly SentMessage[] =>
+  steps.flatMap((sentIn) => sentIn.sent.map((message) => ({ message, sentIn })));
+
+/** The messages that any of the possible states of a process has sent, given those of each. */
+export function sentByAny(all: readonly (readonly SentMessage[])[]): readonly SentMessage[] {
   if (all.length === 1) return all.flat();
   // Equal messages from one candidate have different positions, so they all count.
   const entries = all.flatMap((sent) =>

@@ -6,8 +6,9 @@ import { roleWithOnDisconnect } from '../../language/spec/connections.ts';
 import { requireKnown } from '../../language/suggestions.ts';
 import type { Json } from '../../language/values/canonical.ts';
 import type { JsonObject } from '../../language/values/json.ts';
-import { keyOfFields, type LogNames, matchesLogValue, toLogValue } from './log-values.ts';
+import { keyOfFields, type LogNames, toLogValue } from './log-values.ts';
 import type { LogMapping } from './mapping.ts';
+import { type Match, ValueMatcher } from './value-matcher.ts';
 
 interface ProcessLocal {
   readonly processIndex: number;
@@ -23,6 +24,8 @@ export class Projection {
   readonly #names: LogNames;
   readonly #processes: ProtocolInstance['processes'];
   readonly #mapping: LogMapping;
+  readonly #states: ValueMatcher;
+  readonly #messages: ValueMatcher;
   /** The state fields that some line has logged, by role. */
   readonly #loggedFields = new Map<string, Set<string>>();
 
@@ -37,6 +40,8 @@ export class Projection {
     this.unlogged = mapping.unlogged;
     this.#processes = protocol.processes;
     this.#mapping = mapping;
+    this.#states = new ValueMatcher(this.#names, false);
+    this.#messages = new ValueMatcher(this.#names, true);
   }
 
   /** The name of a process in the log. */
@@ -70,12 +75,20 @@ export class Projection {
     return keyOfFields(fields, this.#names);
   }
 
-  /** Whether a local state matches the fields in a line. */
-  matches(logged: object, process: ProcessLocal): boolean {
+  /** Whether a message has the fields in a line. This is slower than comparing keys, but accepts every spelling of a value. */
+  matchesMessage(logged: object, envelope: Envelope): boolean {
+    const fields = this.#mapping.message(envelope.message, envelope) ?? {};
+    return Object.keys({ ...logged, ...fields }).every((name) =>
+      this.#messages.matchesAsText(Reflect.get(logged, name), Reflect.get(fields, name)),
+    );
+  }
+
+  /** Compares a local state with the fields in a line. */
+  match(logged: object, process: ProcessLocal): Match {
     const { roleName } = this.#processes[process.processIndex]!;
     const names = getOrCreate(this.#loggedFields, roleName, () => new Set());
     for (const [name, value] of Object.entries(logged)) if (value !== undefined) names.add(name);
-    return matchesLogValue(logged, this.#fieldsOf(process), this.#names);
+    return this.#states.match(logged, this.#fieldsOf(process));
   }
 
   /** The fields of a local state that no line has logged for any process of its role, such as `field term of server`. */

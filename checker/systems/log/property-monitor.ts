@@ -8,7 +8,11 @@ import { isLiveness } from '../../language/property/property.ts';
 import type { Configuration } from '../../language/spec/configuration.ts';
 import { NO_FAULTS } from '../../language/spec/faults.ts';
 import { canonicalKey } from '../../language/values/canonical-key.ts';
-import { type PredicateInput, reasonOf } from '../../search/semantics/evaluate-predicate.ts';
+import {
+  isWitness,
+  type PredicateInput,
+  reasonOf,
+} from '../../search/semantics/evaluate-predicate.ts';
 import { historyAfter, initialStepsOfProcess } from '../../search/semantics/process-step.ts';
 import { type ProtocolState, viewOfProtocolState } from '../../search/semantics/protocol-state.ts';
 import type { StateView } from '../../search/semantics/state-view.ts';
@@ -27,7 +31,15 @@ const BASE_LENGTH = 17_000;
 /** The result for a property: the line where it is violated or reached, or why it cannot be checked. */
 type PropertyResult =
   | { readonly line: number; readonly reason: string }
-  | { readonly unchecked: string };
+  | { readonly unchecked: string; readonly readsWorld?: true };
+
+/** The first line at which a process may be in one of several local states. */
+export interface Ambiguity {
+  readonly line: number;
+  readonly processIndex: number;
+  /** Whether these are its initial states. The line is then the first of the log. */
+  readonly isStart: boolean;
+}
 
 const RUNNING = { status: 'up', timers: {}, timeSkew: 0, inbox: [] } as const;
 
@@ -43,6 +55,9 @@ export class PropertyMonitor {
   changes = 0;
   /** How many of them were checked, counting from the first. */
   checkedChanges = 0;
+  /** Where the evaluation ended early, if a property was still undecided there. */
+  stoppedAt: Ambiguity | undefined;
+  readonly #properties: readonly AnyProperty[];
   #work = 0;
   readonly #protocol: ProtocolInstance;
   readonly #undecided: Set<AnyProperty>;
@@ -51,6 +66,7 @@ export class PropertyMonitor {
 
   constructor({ properties }: Configuration, protocol: ProtocolInstance) {
     this.#protocol = protocol;
+    this.#properties = properties;
     const isCheckable = ({ kind }: AnyProperty) => !isLiveness(kind) && kind !== 'deadlock-free';
     this.#undecided = new Set(properties.filter(isCheckable));
     for (const { name } of properties.filter((property) => !isCheckable(property)))
@@ -73,7 +89,7 @@ export class PropertyMonitor {
     const { kind, processIndex, line, before, after } = localStep;
     const status = kind === 'crash' ? 'down' : 'up';
     const hasNewStatus = status !== this.#state.processes[processIndex]!.status;
-    if (before === after && !hasNewStatus) return;
+    if (this.stoppedAt !== undefined || (before === after && !hasNewStatus)) return;
     this.changes++;
     if (this.#work > MAX_WORK) return;
     this.checkedChanges++;
@@ -88,6 +104,17 @@ export class PropertyMonitor {
     const previousView = this.#view;
     this.#view = this.#createView();
     this.#evaluate(line, { state: this.#view, before: previousView, step });
+  }
+
+  /** Ends the evaluation, because the log does not determine the next state. */
+  stop(ambiguity: Ambiguity, location: string): void {
+    // The initial state was a guess, so a witness in it proves nothing.
+    const guessed = this.#properties.filter(({ kind }) => ambiguity.isStart && isWitness(kind));
+    for (const { name } of [...this.#undecided, ...guessed]) {
+      this.stoppedAt ??= ambiguity;
+      this.results.set(name, { unchecked: `stopped at ${location}` });
+    }
+    this.#undecided.clear();
   }
 
   #evaluate(line: number, input: PredicateInput): void {
@@ -129,7 +156,7 @@ function evaluateProperty(
     const reason = reasonOf(property, input);
     return reason === undefined ? undefined : { line, reason };
   } catch (error) {
-    if (error instanceof NotInLog) return { unchecked: error.message };
+    if (error instanceof NotInLog) return { unchecked: error.message, readsWorld: true };
     throw error;
   }
 }

@@ -7,23 +7,43 @@ import { sumOf } from '../../language/collections.ts';
 import { ModelError, wrapFailure } from '../../language/errors.ts';
 import type { ProtocolInstance } from '../../language/model/instance.ts';
 import { unknownName } from '../../language/suggestions.ts';
+import type { Json } from '../../language/values/canonical.ts';
+import { canonicalKey } from '../../language/values/canonical-key.ts';
 import type { ProcessId } from '../../language/values/process-id.ts';
 import type { SentMessage } from './in-flight-messages.ts';
-import { isStep, type LineMismatch, type MismatchKind } from './line-matcher.ts';
+import {
+  type Candidates,
+  hasContent,
+  isStep,
+  type LineMismatch,
+  type MismatchKind,
+} from './line-matcher.ts';
 import type { LogEvent, LogMapping } from './mapping.ts';
 import { mappingErrorHint, normalizeEvents } from './null-fields.ts';
-import { type LocalStep, ProcessSteps, stepKindName } from './process-steps.ts';
-import { type MismatchContext, type MismatchValues, ProcessTracker } from './process-tracker.ts';
+import { ProcessSteps, type ReachedState, stepKindName } from './process-steps.ts';
+import {
+  type MismatchContext,
+  type MismatchValues,
+  ProcessTracker,
+  sentByAny,
+} from './process-tracker.ts';
 import { Projection } from './projection.ts';
+import type { PropertyMonitor } from './property-monitor.ts';
 import { MatchStatistics, type MismatchGroup, type StepCounts } from './statistics.ts';
+import type { MissingKey } from './value-matcher.ts';
 
 /** A line that matches no step of the model. */
 export interface LogMismatch extends MismatchValues, MismatchContext {
   readonly line: number;
-  /** The line as it was read. */
+  /** The line as it was read, as JSON. */
   readonly text: unknown;
   readonly processIndex: number;
   readonly kind: MismatchKind;
+}
+
+interface Place {
+  readonly line: number;
+  readonly processIndex: number;
 }
 
 /** The result of validating a log against the model. */
@@ -41,8 +61,14 @@ export interface ValidationResult {
   readonly mismatchGroups: readonly MismatchGroup<LogMismatch>[];
   /** How many messages were sent and never received. */
   readonly neverReceived: number;
-  /** Whether several states of a process match the same lines. */
+  /** Whether several states of a process match the same lines, and differ in more than the ticks of their timers. */
   readonly isAmbiguous: boolean;
+  /** Whether any matching line has more than the name of its process. */
+  readonly hasCompared: boolean;
+  /** For each role, the first matching line in which a map lacks a key. */
+  readonly partialMaps: readonly (Place & MissingKey)[];
+  /** The last steps of processes that send a message which no line has. */
+  readonly missingSends: readonly (Place & { readonly message: Json })[];
   /** The names in the log of the processes that have no line. */
   readonly silentProcesses: readonly string[];
   /** The state fields that no line logs, such as `field term of server`. */
@@ -76,6 +102,15 @@ interface ProcessLog {
 const isWaiting = ({ mismatches }: ProcessLog): boolean =>
   mismatches.some(({ kind }) => kind === 'unsent-message');
 
+const differIn = <State>(states: readonly State[], part: (state: State) => unknown): boolean =>
+  states.length > 1 && new Set(states.map((state) => canonicalKey(part(state)))).size > 1;
+
+/** The part of a state that properties see. */
+const localOf = ({ local }: ReachedState) => local;
+
+/** A state without the remaining ticks of its timers, which a log never shows. */
+const withoutTicks = ({ local, timers }: ReachedState) => [local, Object.keys(timers).sort()];
+
 /**
  * Matches a log with steps of a protocol. Each process is tracked separately, and waits when it receives a message that has not been sent
  * yet. The messages thus order the processes, and no clock is needed.
@@ -91,7 +126,11 @@ export class TraceValidator {
   /** The keys of logged messages that the model sends differently or not at all. */
   readonly #replacedKeys = new Set<string>();
   readonly #locationOf: (line: number) => string;
-  readonly #onStep: (step: LocalStep) => void;
+  readonly #monitor: PropertyMonitor;
+  /** The index of a process with several initial local states, or -1. */
+  readonly #ambiguousStart: number;
+  readonly #partialMaps = new Map<string, Place & MissingKey>();
+  #hasCompared = false;
   #isRecovering = false;
   #lines = 0;
   #matched = 0;
@@ -101,23 +140,26 @@ export class TraceValidator {
 
   /**
    * @param mayDuplicate whether a message may arrive more than once
-   * @param onStep receives the steps in an order that is an execution of the whole model, as long as only one state matches
+   * @param monitor follows the steps in an order that is an execution of the whole model, as long as only one local state matches
    * @param locationOf the location of a line for error messages, by its number
    */
   constructor(
     protocol: ProtocolInstance,
     mapping: LogMapping,
     mayDuplicate: boolean,
-    onStep: (step: LocalStep) => void,
+    monitor: PropertyMonitor,
     locationOf: (line: number) => string,
   ) {
     this.#mapping = mapping;
-    this.#onStep = onStep;
+    this.#monitor = monitor;
     this.#locationOf = locationOf;
     this.#projection = new Projection(protocol, mapping);
     const steps = new ProcessSteps(protocol);
     const starts = protocol.processes.map((_, processIndex) => steps.starts(processIndex));
-    this.#isAmbiguous = starts.some(({ length }) => length > 1);
+    this.#isAmbiguous = starts.some((all) =>
+      differIn(all, (start) => [withoutTicks(start), start.sent]),
+    );
+    this.#ambiguousStart = starts.findIndex((all) => differIn(all, localOf));
     this.#logs = protocol.processes.map(({ id }, processIndex) => ({
       processIndex,
       id,
@@ -132,7 +174,9 @@ export class TraceValidator {
     this.#byName = new Map(
       this.#logs.map((log) => [String(this.#projection.nameOf(log.processIndex)), log]),
     );
-    for (const { sent } of starts.flat()) for (const message of sent) this.#send({ message });
+    for (const all of starts)
+      for (const outgoing of sentByAny(all.map(({ sent }) => sent.map((message) => ({ message })))))
+        this.#send(outgoing);
   }
 
   add(number: number, text: unknown): void {
@@ -155,6 +199,8 @@ export class TraceValidator {
       throw new ModelError(
         `${this.#locationOf(number)}: ${unknownName('process', name, [...this.#byName.keys()])} If the log uses different names from the model, map them with names: { … }.`,
       );
+    if (this.#ambiguousStart >= 0 && this.#lines === this.#skipped + 1)
+      this.#stopProperties(number, this.#ambiguousStart, true);
     log.hasLines = true;
     const line = { number, text, events, next: undefined, isRetry: false };
     if (log.first === undefined) log.first = line;
@@ -174,6 +220,11 @@ export class TraceValidator {
       skipped: this.#skipped,
       mismatches,
       isAmbiguous: this.#isAmbiguous,
+      hasCompared: this.#hasCompared,
+      partialMaps: [...this.#partialMaps.values()],
+      missingSends: this.#logs.flatMap(({ processIndex, tracker: { missingSend } }) =>
+        missingSend ? [{ processIndex, ...missingSend }] : [],
+      ),
       silentProcesses: [...this.#byName].flatMap(([name, { hasLines }]) =>
         hasLines ? [] : [name],
       ),
@@ -227,10 +278,8 @@ export class TraceValidator {
   }
 
   /** Accepts the first interpretation of a line that matches. Returns why the earlier ones do not. */
-  #matchLine(
-    { processIndex, tracker }: ProcessLog,
-    { number, events }: Line,
-  ): readonly LineMismatch[] {
+  #matchLine(log: ProcessLog, { number, events }: Line): readonly LineMismatch[] {
+    const { processIndex, tracker } = log;
     const mismatches: LineMismatch[] = [];
     for (const event of events) {
       const outcome = this.#withLocation(number, () => tracker.compare(event, number));
@@ -245,13 +294,28 @@ export class TraceValidator {
           stepKindName(steps.at(-1)!),
           this.#mayBeConsequence(event),
         );
-      this.#isAmbiguous ||= outcome.length > 1;
+      this.#noteUnchecked(log, number, event, outcome);
       // Properties are evaluated only up to the first mismatches.
-      if (!this.#isAmbiguous && !this.#isRecovering) for (const step of steps) this.#onStep(step);
+      if (!this.#isRecovering) for (const step of steps) this.#monitor.follow(step);
       for (const outgoing of sent) this.#send(outgoing);
       break;
     }
     return mismatches;
+  }
+
+  /** Records what a matching line leaves open. @param states those in which its process may now be */
+  #noteUnchecked(log: ProcessLog, line: number, event: LogEvent, states: Candidates): void {
+    if (this.#isRecovering) return;
+    const { processIndex, id, tracker } = log;
+    this.#hasCompared ||= hasContent(event);
+    if (tracker.missingKey !== undefined && !this.#partialMaps.has(id.role))
+      this.#partialMaps.set(id.role, { line, processIndex, ...tracker.missingKey });
+    this.#isAmbiguous ||= differIn(states, (state) => [withoutTicks(state), state.pendingSends]);
+    if (differIn(states, localOf)) this.#stopProperties(line, processIndex, false);
+  }
+
+  #stopProperties(line: number, processIndex: number, isStart: boolean): void {
+    this.#monitor.stop({ line, processIndex, isStart }, this.#locationOf(line));
   }
 
   /**
@@ -346,7 +410,9 @@ export class TraceValidator {
     const { number: line, text } = first!;
     const [, furthest] = furthestMatch(first!, mismatches);
     const details = { ...tracker.mismatchValues(furthest), ...tracker.mismatchContext(furthest) };
-    return { line, text, processIndex, kind: furthest.kind, ...details };
+    // A line that was passed as an object may contain values that have no JSON.
+    const json = this.#projection.toLogValue(text);
+    return { line, text: json, processIndex, kind: furthest.kind, ...details };
   }
 }
 

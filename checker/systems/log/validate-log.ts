@@ -47,8 +47,7 @@ export function validateLog(
   const protocol = configuration.model as ProtocolInstance;
   const monitor = new PropertyMonitor(configuration, protocol);
   const mayDuplicate = configuration.environment.budget.duplication > 0;
-  const onStep = monitor.follow.bind(monitor);
-  const validator = new TraceValidator(protocol, mapping, mayDuplicate, onStep, locationOf);
+  const validator = new TraceValidator(protocol, mapping, mayDuplicate, monitor, locationOf);
   for (const [number, line] of sortedLines(log, mapping.order, locationOf))
     validator.add(number, line);
   const result = validator.end();

@@ -4,7 +4,8 @@ import type { MismatchGroup } from '../statistics.ts';
 import type { LogMismatch } from '../trace-validator.ts';
 import type { ValidatedLog } from '../validate-log.ts';
 import { describeMismatch, TITLES } from './mismatch.ts';
-import { isValidLog, notExercised } from './report.ts';
+import { isValidLog, notExercised, orderNotes } from './report.ts';
+import { uncheckedParts } from './unchecked.ts';
 
 /**
  * The result of trace validation as the object that `holds log --format json` prints. Its keys are part of the command's public interface.
@@ -41,7 +42,8 @@ export function logResultToJson(log: ValidatedLog): object {
     judgedStates: monitor.checkedChanges,
     // After a mismatch, they may be in the lines that were not checked.
     notInThisLog: first ? undefined : notExercised(log),
-    notes: source.notes,
+    unchecked: uncheckedParts(log),
+    notes: [...source.notes, ...orderNotes(log)],
   };
 }
 

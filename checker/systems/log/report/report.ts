@@ -16,6 +16,7 @@ import type { LogMismatch, ValidationResult } from '../trace-validator.ts';
 import type { ValidatedLog } from '../validate-log.ts';
 import { describeMismatch, MAX_QUOTE_LENGTH, TITLES } from './mismatch.ts';
 import { formatStatistics } from './statistics.ts';
+import { uncheckedParts } from './unchecked.ts';
 
 /** The steps that led to the first mismatching line, with the fields that differ; undefined if all lines match. */
 export function mismatchTrace(log: ValidatedLog): Trace | undefined {
@@ -70,10 +71,18 @@ export function formatLogReport(log: ValidatedLog, colours: Colours, traceText?:
     ...(traceText === undefined ? [] : ['', traceText.trimEnd()]),
     '',
     ...[formatCounts(result), ...source.notes].flatMap((text) => wrapAfter('  ', text)),
+    ...section(
+      'Not checked',
+      uncheckedParts(log).flatMap((text) => wrapAfter('  ! ', text)),
+      colours,
+    ),
     ...formatStatistics(log, colours),
     ...section(
-      `Properties, checked in ${describeCheckedStates(log)} of the log`,
-      formatProperties(log, colours),
+      `Properties, checked ${describeCheckedStates(log)}`,
+      [
+        ...formatProperties(log, colours),
+        ...orderNotes(log).flatMap((text) => wrapAfter('  ', text)),
+      ],
       colours,
     ),
     // After a mismatch, they may be in the lines that were not compared.
@@ -94,7 +103,7 @@ function formatCounts(result: ValidationResult): string {
     ...(notCompared > 0 ? [`${count(notCompared)} not compared`] : []),
   ];
   const ambiguityNote = isAmbiguous
-    ? ' The log matches several model states at once, so a bug may go unnoticed, and properties are checked only up to that point.'
+    ? ' The log matches several model states at once, so a bug may go unnoticed.'
     : '';
   const resumeNote =
     notCompared > 0
@@ -134,10 +143,22 @@ function formatProperties(
   });
 }
 
-const describeCheckedStates = ({ monitor: { checkedChanges, changes } }: ValidatedLog): string =>
-  checkedChanges === changes
-    ? 'every state'
-    : `the first ${count(checkedChanges)} of ${count(changes)} states`;
+function describeCheckedStates({ monitor, source }: ValidatedLog): string {
+  const { checkedChanges, changes, stoppedAt } = monitor;
+  if (checkedChanges < changes)
+    return `in the first ${count(checkedChanges)} of ${count(changes)} states of the log`;
+  return stoppedAt === undefined
+    ? 'in every state of the log'
+    : `only before ${source.locationOf(stoppedAt.line)}`;
+}
+
+/** A note on a violated property, which another order of the same lines may satisfy. */
+export const orderNotes = (log: ValidatedLog): readonly string[] =>
+  violatedProperties(log).length === 0
+    ? []
+    : [
+        'Properties follow one order of the lines: as they were read, with each message received after it was sent. If the events happened in another order, merge or sort the lines by time.',
+      ];
 
 /** The witnesses, actions, messages, faults and state fields of the spec that never occur in the log. */
 export function notExercised({ configuration, monitor, result }: ValidatedLog): readonly string[] {

@@ -146,6 +146,7 @@ test('--format json prints one object, with all figures', async () => {
           "steps": 1,
         },
       ],
+      "unchecked": [],
     }
   `);
   const ofRun = await compared(textOf(RUN.slice(4)), ' --format json');
