@@ -58,4 +58,4 @@ export const toContents = (value: unknown): unknown =>
   );
 
 export const hasSameContent = (a: unknown, b: unknown): boolean =>
-  isSame(toContents(a), toContents(b));
+  isObject(a) || isObject(b) ? isSame(toContents(a), toContents(b)) : isSame(a ?? null, b ?? null);

@@ -1,7 +1,9 @@
 /** Recognises the built-in objects in data from real systems. `instanceof` would miss those of another realm, as under Jest. */
 
+import { isPlain } from './canonical-key.ts';
+
 const hasTag = (value: unknown, tag: string): boolean =>
-  typeof value === 'object' && Object.prototype.toString.call(value) === tag;
+  typeof value === 'object' && !isPlain(value) && Object.prototype.toString.call(value) === tag;
 
 export const isDate = (value: unknown): value is Date => hasTag(value, '[object Date]');
 

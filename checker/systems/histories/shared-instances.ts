@@ -7,6 +7,7 @@ import {
   replaceParts,
 } from '../../language/linearizability/contents.ts';
 import { keyOf } from '../../language/linearizability/equality.ts';
+import { isObject } from '../../language/validators.ts';
 import { isMarkedFrozen } from '../../language/values/canonical-key.ts';
 import { formatModelValue } from '../../language/values/format.ts';
 
@@ -19,7 +20,7 @@ export class SharedInstances {
 
   /** Replaces the dates and bytes in a value by their contents. Interned values, which are frozen, have none. */
   readonly encode = (value: unknown): unknown =>
-    replaceParts(value, isNative, this.#register, isMarkedFrozen);
+    isObject(value) ? replaceParts(value, isNative, this.#register, isMarkedFrozen) : value;
 
   /** The inverse of `encode`. */
   readonly decode = <Value>(value: Value): Value =>

@@ -106,8 +106,8 @@ function matchAll<Item>(
   match: (item: Item, index: number) => Match,
 ): Match {
   let first: Match = true;
-  for (const [index, item] of items.entries()) {
-    const result = match(item, index);
+  for (let index = 0; index < items.length; index++) {
+    const result = match(items[index]!, index);
     if (result === false) return false;
     if (first === true) first = result;
   }
