@@ -81,6 +81,7 @@ export const withVerdict = (
   ...result,
   ...selectionOf(configuration),
   parameters: configuration.parameters,
+  ...(configuration.dropsTiming && { dropsTiming: true }),
   ...faultNamesOf(configuration),
   ...('isAsync' in configuration.model && { isAsync: true }),
   spendable: spendableBudgets(configuration),

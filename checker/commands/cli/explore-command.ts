@@ -2,6 +2,7 @@ import { hashOf } from '../../async/tasks/values/snapshot.ts';
 import { filterEntries } from '../../language/collections.ts';
 import { ignoringErrors, UsageError } from '../../language/errors.ts';
 import { requireStates } from '../../language/model/live-model.ts';
+import { settingsToRepeat } from '../../language/spec/any-network.ts';
 import { configure } from '../../language/spec/configuration.ts';
 import { scopesOf } from '../../language/spec/scopes.ts';
 import { selectionOf } from '../../language/spec/selection.ts';
@@ -94,8 +95,8 @@ function savedPath(
   const spec = specNamed(specs, trace.spec);
   const variant = trace.variant ?? undefined;
   const differencesFrom = (scope: string | undefined) => {
-    const declared = ignoringErrors(() => configure(spec, { variant, scope }).parameters);
-    return filterEntries(trace.parameters, ([name, value]) => declared?.[name] !== value);
+    const declared = ignoringErrors(() => settingsToRepeat(configure(spec, { variant, scope })));
+    return filterEntries(settingsToRepeat(trace), ([name, value]) => declared?.[name] !== value);
   };
   const scope = scopesOf(spec, true).find(
     (name) => Object.keys(differencesFrom(name)).length === 0,

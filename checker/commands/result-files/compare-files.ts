@@ -4,6 +4,7 @@
  */
 
 import { UsageError } from '../../language/errors.ts';
+import { settingsToRepeat } from '../../language/spec/any-network.ts';
 import { configure } from '../../language/spec/configuration.ts';
 import type { Spec } from '../../language/spec/spec.ts';
 import { traceFromJson } from '../../output/render/trace-json.ts';
@@ -95,7 +96,10 @@ async function isConfirmedTrace(text: string, trace: Trace, spec: Spec, signal: 
     if (!isSame) return false;
     // The search has just confirmed this schedule. Values such as timestamps may differ.
     if (schedule !== undefined && isSameSchedule(saved.schedule, schedule)) return true;
-    const configuration = configure(spec, { variant: variant ?? undefined, set: parameters });
+    const configuration = configure(spec, {
+      variant: variant ?? undefined,
+      set: settingsToRepeat(trace),
+    });
     const replayed =
       schedule === undefined
         ? replayTrace(saved, configuration)

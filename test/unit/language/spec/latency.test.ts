@@ -96,7 +96,7 @@ test('a latency that cannot be checked is rejected with its remedy', async () =>
     await rejection(slow, 'latency=1..2'),
     await rejection(slow, 'minLatency=2'),
     await rejection(slow, 'synchronous=false'),
-    await rejection(slow, 'network=any'),
+    await rejection(spec(model, { ...base, network: 'any' }), 'latency=1'),
     await rejection(spec(model, { ...base, connections: 'all' }), 'latency=1'),
     await rejection(spec(model, { ...base, equalMessages: 'merged' }), 'maxLatency=1'),
   ]).toMatchInlineSnapshot(`

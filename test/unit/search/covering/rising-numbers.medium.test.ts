@@ -68,6 +68,7 @@ const ANY = ['--set', 'network=any', '--set', 'rising=false'];
 test('rising numbers hold up to the highest one', async () => {
   const { code, text } = await checkCommand(tokens, ...ANY);
   expect(text).toContain('tokenSpread ≤ 3');
+  expect(text).toContain('executions in which no token is higher than 3');
   expect(code).toBe(0);
 });
 
