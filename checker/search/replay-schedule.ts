@@ -8,8 +8,12 @@ import { checkConfiguration } from './check.ts';
 import type { ReplayResult } from './trace/replay.ts';
 import type { Trace } from './trace/trace.ts';
 
-/** If the replay differs, `current` has the steps that the code takes now, provided that they still decide the property. */
-export type ScheduleReplay = ReplayResult & { readonly current?: Trace | undefined };
+export type ScheduleReplay = ReplayResult & {
+  /** If the replay differs, the steps that the code takes now, provided that they still decide the property. */
+  readonly current?: Trace | undefined;
+  /** Whether the schedule may have meant another order than the one that was run. */
+  readonly isOutdated?: boolean;
+};
 
 /**
  * Runs the schedule of a trace again. It is confirmed if the same steps decide the same property. Values such as timestamps may differ, and
@@ -32,28 +36,35 @@ export async function replaySchedule(
     schedule,
     signal,
   } as const;
-  const { properties } = await checkConfiguration(
+  const { properties, findings = [] } = await checkConfiguration(
     { ...configuration, violates: property.name },
     options,
   );
   const trace = properties.find(({ name }) => name === property.name)?.trace;
-  if (trace !== undefined && isSameSchedule(withoutTimers(trace.schedule), withoutTimers(schedule)))
+  if (trace !== undefined && isSameSchedule(essentials(trace.schedule), essentials(schedule)))
     return { verdict: 'confirmed', trace };
   const verb = property.shows === 'witness' ? 'reached' : 'violated';
   const others = properties.filter(
     ({ name, status }) => status === 'violated' && name !== property.name,
   );
+  const outdated = findings.find(({ code }) => code === 'schedule-outdated');
   const differences = [
     trace === undefined
-      ? `"${property.name}" is not ${verb} when the code follows this schedule as far as it can`
+      ? outdated
+        ? `${outdated.seen} ${outdated.why}`
+        : `"${property.name}" is not ${verb} when the code follows this schedule as far as it can`
       : `"${property.name}" is still ${verb}, but the code now takes other steps: ${trace.schedule?.join(', ')}`,
     ...others.map(({ name, reason }) => `"${name}" is violated: ${reason}`),
   ];
-  return { verdict: 'differs', location: 'property', differences, current: trace };
+  const isOutdated = outdated !== undefined;
+  return { verdict: 'differs', location: 'property', differences, current: trace, isOutdated };
 }
 
-const withoutTimers = (schedule: Trace['schedule']) =>
-  schedule?.filter((key) => !/^wait$|:timer(#\d+)?$/.test(key));
+/** A schedule without its timers, and without the suffix for equal statements, which older ones lack. */
+const essentials = (schedule: Trace['schedule']) =>
+  schedule
+    ?.filter((key) => !/^wait$|:timer(#\d+)?$/.test(key))
+    .map((key) => key.replace(/:by-age$/, ''));
 
 export const isSameSchedule = (left: Trace['schedule'], right: Trace['schedule']): boolean =>
   JSON.stringify(left) === JSON.stringify(right);

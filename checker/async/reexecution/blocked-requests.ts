@@ -3,8 +3,9 @@
  * timeout or a lost connection. Where a server could do one thing or another, the search explores each as a step.
  */
 
+import { byAge } from '../servers/contract.ts';
 import { shortenStatement } from '../tasks/step-text.ts';
-import { byLabel, type EnabledStep, type TaskActor } from './enabled-step.ts';
+import { byLabel, type EnabledStep, markEquals, type TaskActor } from './enabled-step.ts';
 import type { RequestTracker } from './request-tracker.ts';
 import type { Connection, StepContext } from './step-context.ts';
 import type { Task } from './task.ts';
@@ -68,10 +69,11 @@ export class BlockedRequests {
     const abandoned = this.#context.servers.connections.filter(
       (connection) => connection.isAbandoned && !this.#orphans.has(connection),
     );
-    if (abandoned.length === 0) return this.#victims(onVictim).toSorted(byLabel);
-    return abandoned
-      .flatMap((connection) => this.#choicesForAbandoned(connection))
-      .toSorted(byLabel);
+    const steps =
+      abandoned.length === 0
+        ? this.#victims(onVictim)
+        : abandoned.toSorted(byAge).flatMap((connection) => this.#choicesForAbandoned(connection));
+    return markEquals(steps).toSorted(byLabel);
   }
 
   /** PostgreSQL notices that the client of a waiting statement has gone only if it is configured to check. */
@@ -101,7 +103,8 @@ export class BlockedRequests {
 
   /** PostgreSQL would abort the transaction whose timer runs out first. Here each transaction in the cycle is tried. */
   #victims(onVictim: VictimHandler): readonly EnabledStep[] {
-    return this.#context.servers.deadlocked().flatMap((connection): readonly EnabledStep[] => {
+    const deadlocked = this.#context.servers.deadlocked().toSorted(byAge);
+    return deadlocked.flatMap((connection): readonly EnabledStep[] => {
       const request = connection.pending?.request;
       const actor = request && this.#requests.actorOf(request);
       if (request === undefined || actor === undefined) return [];

@@ -32,6 +32,10 @@ export interface EnabledStep {
   readonly tag?: string;
   /** Describes it without values, so it is the same whenever a schedule is repeated. */
   readonly label: string;
+  /** Whether only the age of its request tells it from another step. */
+  readonly hasEqual?: boolean;
+  /** How many preemptions it counts as, if not one. */
+  readonly weight?: number;
   /** The budget that it spends. */
   readonly budget?: LiveFault;
   /** Whether it only completes what the previous step has deferred, which equals not deferring at all. */
@@ -56,6 +60,20 @@ export const isStart = ({ label }: EnabledStep): boolean => label === 'begins';
 export const actorNameOf = ({ actor }: EnabledStep): string =>
   actor === undefined ? '' : nameOf(actor);
 
+/** Ends the name of a step that has an equal. Before Holds 1.8, such steps were numbered by their connections, and lacked this suffix. */
+export const BY_AGE = ':by-age';
+
+/** Marks the steps of different connections that one actor takes for equal statements. */
+export const markEquals = (steps: readonly EnabledStep[]): readonly EnabledStep[] =>
+  steps.map((step) => {
+    const isEqual = (other: EnabledStep) =>
+      other !== step &&
+      other.label === step.label &&
+      other.tag === step.tag &&
+      actorNameOf(other) === actorNameOf(step);
+    return Object.assign(step, { hasEqual: steps.some(isEqual) });
+  });
+
 const isDefaultTimer = ({ tag, isDefault }: EnabledStep) => tag === 'timer' && isDefault;
 
 /**
@@ -79,7 +97,8 @@ export function nameSteps(
         .filter(Boolean)
         .join(':');
       const count = addCount(counts, name);
-      return Object.assign(step, { key: count === 1 ? name : `${name}#${count}` });
+      const key = count === 1 ? name : `${name}#${count}`;
+      return Object.assign(step, { key: step.hasEqual ? key + BY_AGE : key });
     });
 }
 

@@ -117,7 +117,7 @@ export class FakeSteps {
     // Within a process, responses can be reordered without any fault.
     const canBeReordered =
       calls.some((other) => other !== call && other.task === task) ||
-      task.idleCalls.length + task.unfinishedCalls.length > 1 ||
+      task.hasConcurrentCalls ||
       task.host.timers.pending().size > 0 ||
       this.#context.environment.mode.sharing?.allowsLate();
     const defer = async () => {

@@ -6,8 +6,15 @@
 import { addCount } from '../../language/collections.ts';
 import { currentOwner } from '../runtime/live-context.ts';
 import { builtIn } from '../runtime/shared.ts';
+import { byAge } from '../servers/contract.ts';
 import { shortenStatement, truncateLine } from '../tasks/step-text.ts';
-import { type EnabledStep, isNonFault, type NamedStep, type TaskActor } from './enabled-step.ts';
+import {
+  type EnabledStep,
+  isNonFault,
+  markEquals,
+  type NamedStep,
+  type TaskActor,
+} from './enabled-step.ts';
 import type { Connection, StepContext } from './step-context.ts';
 import type { Task } from './task.ts';
 
@@ -62,7 +69,7 @@ export class HalfOpenSteps {
   /** The steps of the servers' ends. They count as preemptions only if one of the `others` could be taken instead. */
   enabled(others: readonly EnabledStep[]): readonly EnabledStep[] {
     const isIdle = !others.some((step) => isNonFault(step) && !step.endsDeferral);
-    return this.#ends.flatMap((end) => this.#stepsOf(end, isIdle));
+    return markEquals(this.#ends.flatMap((end) => this.#stepsOf(end, isIdle)));
   }
 
   /** The steps that must come before anything else, because the code seems to poll. */
@@ -142,7 +149,10 @@ export class HalfOpenSteps {
     const names = [...new Set(connections.map(({ server }) => server))].sort();
     context.log(actor, () => `crashes, unnoticed by ${names.join(' and ')}`);
     // Which connection of a pool a task gets varies.
-    for (const original of connections.toSorted((a, b) => labelOf(a).localeCompare(labelOf(b)))) {
+    const sorted = connections.toSorted(
+      (a, b) => labelOf(a).localeCompare(labelOf(b)) || byAge(a, b),
+    );
+    for (const original of sorted) {
       await this.#completeRequest(original);
       const connection = context.servers.keepServerEnd(original, actor.task);
       this.#ends = [...this.#ends, { connection, actor, cause: 'crash', repetitions: new Map() }];

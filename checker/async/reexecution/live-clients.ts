@@ -1,14 +1,20 @@
 /** Creates the proxies through which a task calls live fakes, so that each call waits until the scheduler lets it run. */
 
 import { getOrCreate } from '../../language/collections.ts';
+import type { Finding } from '../../language/findings/finding.ts';
 import { isObject } from '../../language/validators.ts';
-import { IMPLICIT_MEMBERS } from '../tasks/client-findings.ts';
+import { currentOwner } from '../runtime/live-context.ts';
+import { IMPLICIT_MEMBERS, missingMember, unscheduledCalls } from '../tasks/client-findings.ts';
 import {
+  fieldsOf,
   isAsyncFunction,
   isAsyncGenerator,
   isNestedFake,
+  isOrdinary,
   methodsOf,
+  objectsIn,
 } from '../tasks/values/members.ts';
+import { Task } from './task.ts';
 
 /** Makes a call of a fake's method a step. `invoke` calls the method when the scheduler decides. */
 export type Submit = (
@@ -21,33 +27,44 @@ export type Submit = (
 type RunCallback = (callback: () => unknown, label: string) => unknown;
 
 /** Whether an object that a fake hands out leads back into the fake, like a connection or a transaction. */
-const isHandle = (value: object): boolean =>
-  Object.prototype.toString.call(value) === '[object Object]' &&
-  [...methodsOf(value).values()].some(isAsyncFunction);
+const isHandle = (value: unknown): value is object =>
+  isOrdinary(value) && [...methodsOf(value).values()].some(isAsyncFunction);
+
+/** Whether some field of an object is a handle, as in `tx.order.create(…)`. */
+const hasHandles = (value: unknown): value is object =>
+  isOrdinary(value) && fieldsOf(value).some(([, field]) => isHandle(field));
+
+/** The methods that `using` and `await using` call. */
+const DISPOSERS = new Map<unknown, string>([
+  [Symbol.dispose, '[Symbol.dispose]'],
+  [Symbol.asyncDispose, '[Symbol.asyncDispose]'],
+]);
 
 /** The objects through which one task calls live fakes. Nothing is copied: methods run on the real objects, with the real arguments. */
 export class LiveClients {
   readonly #submit: Submit;
   readonly #runCallback: RunCallback;
-  readonly #onMissing: (member: string) => void;
-  readonly #clients = new Map<object, object>();
+  readonly #warn: (finding: Finding) => void;
+  readonly #clients = new Map<unknown, object>();
+  /** A nested fake may be a handle too, on which fewer calls are steps than on its client. */
+  readonly #handles = new Map<unknown, object>();
   /** The substitute that the fake receives for each argument. It is always the same, so that `off(listener)` finds the listener. */
   readonly #arguments = new Map<unknown, unknown>();
 
-  constructor(submit: Submit, runCallback: RunCallback, onMissing: (member: string) => void) {
-    this.#onMissing = onMissing;
+  constructor(submit: Submit, runCallback: RunCallback, warn: (finding: Finding) => void) {
+    this.#warn = warn;
     this.#submit = submit;
     this.#runCallback = runCallback;
   }
 
   /** Every call of a method of the fake, or of a nested object such as `prisma.order`, is a step. */
   clientFor(fake: object, label: string): object {
-    return this.#memoised(fake, () =>
+    return this.#memoised(this.#clients, fake, () =>
       typeof fake === 'function'
         ? this.#step(label, undefined, fake)
         : proxyOf(fake, (name, member) => {
-            if (!(name in fake || IMPLICIT_MEMBERS.includes(name)))
-              this.#onMissing(`${label}.${name}`);
+            if (member === undefined && !(name in fake || IMPLICIT_MEMBERS.includes(name)))
+              this.#warn(missingMember(`${label}.${name}`));
             if (typeof member === 'function') return this.#step(`${label}.${name}`, fake, member);
             return isObject(member) && isNestedFake(member)
               ? this.clientFor(member, `${label}.${name}`)
@@ -56,23 +73,55 @@ export class LiveClients {
     );
   }
 
-  /**
-   * Wraps a value that a fake returns to a task. Only the async methods of a handle are steps, because it may also be an ordinary record.
-   */
+  /** Wraps a value that the method with this label hands to a task. */
   #wrapResult(value: unknown, label: string): unknown {
-    if (!isObject(value) || (!this.#clients.has(value) && !isHandle(value))) return value;
-    return this.#memoised(value, () =>
-      proxyOf(value, (name, member) => {
-        if (typeof member !== 'function') return member;
-        return isAsyncFunction(member)
-          ? this.#step(`${label}(…).${name}`, value, member)
-          : member.bind(value);
+    return (
+      this.#clients.get(value) ??
+      this.#handles.get(value) ??
+      this.#wrapIfHandle(value, `${label}(…)`)
+    );
+  }
+
+  /** Any other value keeps its identity, because tasks compare, change and clone the data that they get. */
+  #wrapIfHandle(value: unknown, path: string): unknown {
+    if (this.#arguments.has(value)) return value;
+    if (isHandle(value)) return this.#handleFor(value, path);
+    this.#warnOfHandlesIn(value, path);
+    return value;
+  }
+
+  /** Only the async methods of a handle are steps, because it may also be an ordinary record. */
+  #handleFor(handle: object, path: string): object {
+    return this.#memoised(this.#handles, handle, () =>
+      proxyOf(handle, (name, member) => {
+        const label = `${path}.${name}`;
+        // Fakes and traces read the fields too, if the handle is part of an argument or a result.
+        if (typeof member !== 'function')
+          return currentOwner() instanceof Task ? this.#wrapIfHandle(member, label) : member;
+        if (isAsyncFunction(member) || name === DISPOSERS.get(Symbol.asyncDispose))
+          return this.#step(label, handle, member);
+        return new Proxy(member, {
+          apply: (_, __, args) => this.#callNow(label, handle, member, args),
+        });
       }),
     );
   }
 
-  #memoised(object: object, create: () => object): object {
-    return getOrCreate(this.#clients, object, () => {
+  #callNow(label: string, self: object, method: object, args: readonly unknown[]): unknown {
+    const originals = args.map((arg) => (isObject(arg) && this.#arguments.get(arg)) || arg);
+    const result: unknown = Reflect.apply(Object(method), self, originals);
+    if (isObject(result) && 'then' in result) this.#warn(unscheduledCalls(label, 'promise'));
+    else if (result !== self) this.#warnOfHandlesIn(result, `${label}(…)`);
+    return result;
+  }
+
+  #warnOfHandlesIn(value: unknown, path: string): void {
+    const objects = objectsIn(value, (object) => !this.#arguments.has(object));
+    if (objects.some(isHandle)) this.#warn(unscheduledCalls(path, 'handles'));
+  }
+
+  #memoised(cache: Map<unknown, object>, object: object, create: () => object): object {
+    return getOrCreate(cache, object, () => {
       const client = create();
       this.#arguments.set(client, object);
       return client;
@@ -102,7 +151,11 @@ export class LiveClients {
     if (typeof argument !== 'function') return argument;
     const callback = new Proxy(argument, {
       apply: (_, self, args) => {
-        const callbackArgs = args.map((arg) => this.#wrapResult(arg, label));
+        const callbackArgs = args.map((arg) =>
+          hasHandles(arg) && !this.#clients.has(arg)
+            ? this.#handleFor(arg, `${label}(…)`)
+            : this.#wrapResult(arg, label),
+        );
         return this.#runCallback(() => Reflect.apply(argument, self, callbackArgs), label);
       },
     });
@@ -116,9 +169,12 @@ const proxyOf = (object: object, read: (name: string, member: unknown) => unknow
   new Proxy(Object.create(Object.getPrototypeOf(object)), {
     get(_, name) {
       const member = Reflect.get(object, name);
+      const disposer = member && DISPOSERS.get(name);
+      if (disposer) return read(disposer, member);
       return typeof name === 'symbol' || name in Object.prototype ? member : read(name, member);
     },
     set: (_, name, value) => Reflect.set(object, name, value),
+    deleteProperty: (_, name) => Reflect.deleteProperty(object, name),
     has: (_, name) => name in object,
     ownKeys: () => Reflect.ownKeys(object),
     getOwnPropertyDescriptor(_, name) {

@@ -11,7 +11,7 @@ import type { ReplacedImports } from '../modules/replace-imports.ts';
 import { runAs } from '../runtime/live-context.ts';
 import { abortSearch } from '../runtime/runtime.ts';
 import type { VirtualHost } from '../runtime/virtual-host.ts';
-import { missingMember, synchronousMethod } from '../tasks/client-findings.ts';
+import { synchronousMethod } from '../tasks/client-findings.ts';
 import { crashObservers } from '../tasks/crash-observers.ts';
 import {
   ConnectionReset,
@@ -89,7 +89,7 @@ export class LiveFakes {
         return this.#submit(task, { ...call, ...this.#targetOf(label) });
       },
       (callback, label) => this.callbacks.run({ task, label }, callback),
-      (member) => this.findings.push(missingMember(member)),
+      (finding) => this.findings.push(finding),
     );
     const byName = mapValues(this.byName, (fake, name) => clients.clientFor(fake, name));
 

@@ -14,6 +14,8 @@ import type { LoggedStep } from './step-log.ts';
 import { Task } from './task.ts';
 
 export class RequestTracker {
+  /** Whether a pool has sent a statement in the name of another task than its issuer. */
+  hasMisattributed = false;
   readonly #context: StepContext;
   readonly #actors = new WeakMap<ServerRequest<Task>, TaskActor>();
 
@@ -71,6 +73,7 @@ export class RequestTracker {
     if (!this.#context.environment.mode.isTraced && !this.#mayHaveQueued()) return deliver();
     return findIssuingTask(deliver, (issuingTask) => {
       if (issuingTask === sender || issuingTask.environment !== sender.environment) return;
+      this.hasMisattributed = true;
       for (const line of lines) {
         line.lane = issuingTask.name;
         if (line.statement) line.statement = { ...line.statement, stack: undefined };

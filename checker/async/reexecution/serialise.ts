@@ -8,9 +8,9 @@ import { formatValue } from '../tasks/values/format-value.ts';
 import { dataOf } from '../tasks/values/snapshot.ts';
 
 /** The data of a value that the code owns. Live values may be anything, so one that cannot be shown is only named. */
-export function dataOrName(value: unknown): unknown {
+export function dataOrName(value: unknown, classes?: Set<object>): unknown {
   try {
-    return dataOf(value, 'a value');
+    return dataOf(value, 'a value', false, classes);
   } catch {
     return `[${Object(value).constructor?.name ?? 'object'}]`;
   }
@@ -22,7 +22,7 @@ export const valueText = (value: unknown): string => {
   return formatValue(dataOrName(value));
 };
 
-/** A live fake or a task's status in a trace. */
+/** A live fake in a trace. */
 export const serialiseLiveValue = (value: unknown): Json =>
   canonicalJson(dataOrName(value) ?? null);
 

@@ -3,13 +3,15 @@
  * a fault strikes in between.
  */
 
-import type { Response, ServerRequest } from '../servers/contract.ts';
+import type { Finding } from '../../language/findings/finding.ts';
+import { byAge, type Response, type ServerRequest } from '../servers/contract.ts';
 import { SAME_TICK } from '../tasks/same-tick.ts';
 import { shortenStatement, truncateLine } from '../tasks/step-text.ts';
 import type { BlockedRequests } from './blocked-requests.ts';
 import {
   byLabel,
   type EnabledStep,
+  markEquals,
   nameOf,
   RESPONSE_FAULT_TEXTS,
   RESPONSE_FAULTS,
@@ -18,6 +20,7 @@ import {
   type TaskActor,
 } from './enabled-step.ts';
 import type { HalfOpenSteps } from './half-open-steps.ts';
+import { InvalidStatements } from './invalid-statements.ts';
 import type { RequestTracker } from './request-tracker.ts';
 import type { Connection, StepContext } from './step-context.ts';
 import { type LoggedStep, WAITS } from './step-log.ts';
@@ -29,6 +32,7 @@ const RECONNECT = 250;
 export class ServerSteps {
   /** The errors with which servers have responded. Each text begins with the code. */
   readonly errors: Readonly<Record<'actor' | 'code' | 'text', string>>[] = [];
+  readonly #invalid = new InvalidStatements();
   readonly #context: StepContext;
   readonly #requests: RequestTracker;
   readonly #blocked: BlockedRequests;
@@ -56,6 +60,11 @@ export class ServerSteps {
     this.#justDeferred = undefined;
   }
 
+  /** The findings at the end of the execution. They need to know who has issued each statement. */
+  findings(): readonly Finding[] {
+    return this.#requests.hasMisattributed ? [] : this.#invalid.findings();
+  }
+
   /** The choices that a server must make before anything else happens. */
   choices(): readonly EnabledStep[] {
     return this.#blocked.choices((connection, actor) =>
@@ -63,17 +72,18 @@ export class ServerSteps {
     );
   }
 
-  /** Which connection of a pool a task gets varies, so the steps are ordered by their statements. */
+  /** Which connection of a pool a task gets varies, so the steps are ordered by their statements, and equal ones by their age. */
   enabled(): readonly EnabledStep[] {
-    return this.#context.servers.connections
-      .filter(({ isHalfOpen }) => !isHalfOpen)
+    const open = this.#context.servers.connections.filter(({ isHalfOpen }) => !isHalfOpen);
+    const ofRequests = open
+      .toSorted(byAge)
       .flatMap((connection) => [
         ...this.#sendSteps(connection),
         ...this.#responseSteps(connection),
-        ...this.#messageSteps(connection),
         ...this.#idleLossSteps(connection),
-      ])
-      .toSorted(byLabel);
+      ]);
+    const messages = open.flatMap((connection) => this.#messageSteps(connection));
+    return [...markEquals(ofRequests), ...messages].toSorted(byLabel);
   }
 
   #sendSteps(connection: Connection): readonly EnabledStep[] {
@@ -117,13 +127,18 @@ export class ServerSteps {
     const mayBeLate = this.#context.environment.mode.sharing?.allowsLate(connection.server);
     const delayedStep =
       mayBeLate && this.#hasConcurrentWork(actor, connection) ? undefined : direct;
-    const delay = async () => {
+    const delay = (awaitsMessage: boolean) => async () => {
       await send('delay');
       if (!connection.pending?.response) return;
-      if (delayedStep) this.#awaitingMessage.add(request);
+      if (awaitsMessage) this.#awaitingMessage.add(request);
       else this.#justDeferred = connection;
     };
-    steps.push({ actor, label, kind: 'deferral', tag: 'overtaken', delayedStep, take: delay });
+    const deferral = { actor, label, kind: 'deferral' } as const;
+    steps.push({ ...deferral, tag: 'overtaken', delayedStep, take: delay(!!delayedStep) });
+    // The requests of one server share memory, so the order of their responses matters. At the cost of one preemption, this step would
+    // quadruple the executions.
+    if (delayedStep && actor.task.hasConcurrentCalls)
+      steps.push({ ...deferral, tag: 'slow', weight: 2, take: delay(false) });
     return steps;
   }
 
@@ -151,7 +166,7 @@ export class ServerSteps {
     return (
       tasks.some((other) => other !== task && (other.isActive || other.status.at === 'running')) ||
       this.#shortUserTimers(task).length > 0 ||
-      task.idleCalls.length + task.unfinishedCalls.length > 1 ||
+      task.hasConcurrentCalls ||
       (this.#context.hasBudget('duplication') && tasks.some(({ hasStarted }) => !hasStarted)) ||
       servers.connections.some((other) => other !== connection && (other.next ?? other.pending))
     );
@@ -251,6 +266,7 @@ export class ServerSteps {
     this.#context.observe(response?.signature ?? 'waits');
     const [, error = '', code] = /^✗ ((\S+).*)/.exec(outcome) ?? [];
     if (code) this.errors.push({ actor: nameOf(actor), code, text: error });
+    if (response) this.#invalid.note(actor, response);
     const line = `${text} ${response?.rows ? outcome : truncateLine(outcome, 120)}`.trim();
     this.#context.log(actor, () => line + suffix);
     const lines = [

@@ -57,6 +57,8 @@ export class Task implements LiveRuntime {
   readonly failures = new Map<string, Failure>();
   /** The errors that the code has received from fakes and faults. */
   readonly errorSources = new Map<unknown, ErrorSource>();
+  /** The prototypes of the instances in its results, whose getters the copies lack. */
+  readonly resultClasses = new Set<object>();
   /** The call that received the last event. */
   call = '';
   /** Whether it has crashed or died. Its code may still unwind, but has no effect. */
@@ -117,6 +119,11 @@ export class Task implements LiveRuntime {
     );
   }
 
+  /** Whether it is a server with several requests that have not ended. */
+  get hasConcurrentCalls(): boolean {
+    return this.idleCalls.length + this.#unfinished.size > 1;
+  }
+
   /** Whether its code has more to do. Beside real servers, timers alone do not count, because drivers keep some forever. */
   get isActive(): boolean {
     if (this.isDown || !this.hasStarted) return false;
@@ -137,7 +144,7 @@ export class Task implements LiveRuntime {
 
   #statusOfServer(server: ServerTask) {
     const fields = runAs(this, () => Object.entries(server)).flatMap(([name, value]) =>
-      typeof value === 'function' ? [] : [[name, dataOrName(value)]],
+      typeof value === 'function' ? [] : [[name, dataOrName(value, this.resultClasses)]],
     );
     const started = [...this.#started].filter((call) => call !== '');
     return {
@@ -186,7 +193,7 @@ export class Task implements LiveRuntime {
     // Drivers and ORMs return instances of their own classes.
     if (call === '' && !this.environment.hasServers)
       this.run(() => rejectServerInstance(this.name, value, this.steps > 1));
-    this.#ended.set(call, doneWith(dataOrName(value)));
+    this.#ended.set(call, doneWith(dataOrName(value, this.resultClasses)));
     this.#logEnd(call, () => (value === undefined ? 'returns' : `returns ${formatBriefly(value)}`));
   }
 

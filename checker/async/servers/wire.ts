@@ -15,6 +15,8 @@ export type QueuedRequest<Task extends TaskRef, Wire extends WireRequest> = Wire
   ServerRequest<Task> & {
     /** The name of the task or hook that has written it. */
     readonly sender?: string | undefined;
+    /** Rises with each request that a client writes, on any connection. */
+    readonly number: number;
   };
 
 export interface WireResponse extends Response {

@@ -22,3 +22,24 @@ export const synchronousMethod = (method: string): Finding => ({
   remedy:
     "If the real method is asynchronous, declare the fake's method async. If it is synchronous, remove the object from replaces.",
 });
+
+const UNSCHEDULED = {
+  handles: {
+    seen: 'is or holds an object with async methods, whose calls are not steps.',
+    remedy:
+      'Return that object itself from an async method, or add an async method, such as commit, to the object that holds it. If no task calls these methods, accept this warning.',
+  },
+  promise: {
+    seen: 'returns a promise but is not declared async, so its calls are not steps.',
+    remedy: 'Declare the method async.',
+  },
+};
+
+/** @param path a value or a method that a task has got from a live fake, such as `db.begin(…)` */
+export const unscheduledCalls = (path: string, cause: keyof typeof UNSCHEDULED): Finding => ({
+  code: 'task-bypasses-client',
+  subject: path.replaceAll('(…)', '()'),
+  seen: `${path} ${UNSCHEDULED[cause].seen}`,
+  why: 'No other task can run before such a call, so a race may have been missed.',
+  remedy: UNSCHEDULED[cause].remedy,
+});

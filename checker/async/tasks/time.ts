@@ -33,6 +33,14 @@ const TIME_CODES = ['timer-never-first', 'long-timer-never-first', 'clock-stands
 export const exploredByPause = (task: string) =>
   TIME_CODES.map((code) => ({ code, subject: task }));
 
+/** A short timer, or a timeout that runs beside a request of the same call, is meant to fire first sometimes. */
+export const mayFireFirst = (
+  { kind, wait, call }: PendingTimer,
+  requests: readonly { readonly call: string }[],
+): boolean =>
+  wait < ORDINARY_LATENCY ||
+  (kind === 'timeout' && wait < HOUR && requests.some((request) => request.call === call));
+
 /**
  * The findings about the timers of a task that would never fire before a pending request of any task completes.
  * @param requests the pending requests of this task
@@ -44,14 +52,10 @@ export function lateTimerFindings(
   requests: readonly { readonly call: string }[],
 ): readonly Finding[] {
   const due = readyTimers(timers, time).map(([, timer]) => timer);
-  // A short timer, or a timeout that runs beside a request of the same call, is meant to fire first sometimes.
-  const mayFireFirst = ({ kind, wait, call }: PendingTimer) =>
-    wait < ORDINARY_LATENCY ||
-    (kind === 'timeout' && wait < HOUR && requests.some((request) => request.call === call));
   return [...timers.values()]
     .filter((timer) => timer.isNext && timer.kind !== 'transaction' && !due.includes(timer))
     .map((timer) => ({
-      code: mayFireFirst(timer) ? 'timer-never-first' : 'long-timer-never-first',
+      code: mayFireFirst(timer, requests) ? 'timer-never-first' : 'long-timer-never-first',
       subject: task,
       seen: `A ${Math.round(timer.wait)} ms timer of task ${task} never fired while a request was pending, because requests take no virtual time.`,
       why: 'Executions in which a request is slower than the timer were not explored.',

@@ -22,15 +22,16 @@ export function replayReport(
 
 const NO_FIX = 'This does not show a fix.';
 
-type Mismatch = ReplayMismatch & Pick<ScheduleReplay, 'current'>;
+type Mismatch = ReplayMismatch & Pick<ScheduleReplay, 'current' | 'isOutdated'>;
 
 /** Whether the replay has found neither a step that is disabled nor a verdict that has changed. */
-const merelyDiffers = ({ location, isDisabled, current }: Mismatch): boolean =>
-  location === 'property' ? current !== undefined : !isDisabled;
+const merelyDiffers = ({ location, isDisabled, current, isOutdated = false }: Mismatch): boolean =>
+  location === 'property' ? current !== undefined || isOutdated : !isDisabled;
 
 /** What has become of a trace that the model does not confirm, in one line. */
 function mismatchSummary(mismatch: Mismatch): string {
-  const { location, isDisabled } = mismatch;
+  const { location, isDisabled, isOutdated } = mismatch;
+  if (isOutdated) return `The schedule predates a correction of Holds. ${NO_FIX}`;
   if (isDisabled) return `The current model no longer allows this execution (step ${location}).`;
   if (!merelyDiffers(mismatch))
     return 'The current model allows these steps, but no longer gives their verdict.';

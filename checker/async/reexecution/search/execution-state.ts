@@ -12,6 +12,7 @@ import { Because } from '../../../language/property/because.ts';
 import type { Property } from '../../../language/property/property.ts';
 import { isObject } from '../../../language/validators.ts';
 import { formatAbbreviated } from '../../../language/values/abbreviate.ts';
+import { canonicalJson } from '../../../language/values/canonical.ts';
 import type { StateJson } from '../../../search/semantics/transition.ts';
 import { runAs } from '../../runtime/live-context.ts';
 import { abbreviate } from '../../tasks/failures.ts';
@@ -50,11 +51,14 @@ export class ExecutionState {
 
   /** @param previous supplies the rows of tables that a task has locked */
   serialise(names: readonly string[] = Object.keys(this.byName), previous?: StateJson): StateJson {
-    const jsonOf = (name: string) =>
-      name in this.#servers
-        ? serialiseServer(this.byName[name], previous?.[name])
-        : serialiseLiveValue(this.byName[name]);
-    return runAs(this.#execution.fakes.runtime, () => fromKeys(names, jsonOf));
+    const { fakes } = this.#execution;
+    const jsonOf = (name: string) => {
+      const value = this.byName[name];
+      if (name in this.#servers) return serialiseServer(value, previous?.[name]);
+      // The status of a task is data already.
+      return name in fakes.byName ? serialiseLiveValue(value) : canonicalJson(value);
+    };
+    return runAs(fakes.runtime, () => fromKeys(names, jsonOf));
   }
 
   /** Evaluates an invariant or a witness. The result is undefined if this state does not decide it. */
@@ -75,10 +79,12 @@ export class ExecutionState {
   /**
    * Runs the function of an `atEnd`. With fakes alone it has their virtual clock, and otherwise the real one.
    * @param reads receives the names and the fields of statuses that it reads
+   * @param onResult receives its return value
    */
   async evaluateAtEnd(
     { name, atEnd }: Property<Subject>,
     reads: Set<string>,
+    onResult: (result: unknown) => void,
   ): Promise<PropertyEvidence | undefined> {
     const { fakes, servers, timerSteps } = this.#execution;
     let outcome: { readonly evidence: () => PropertyEvidence | undefined } | undefined;
@@ -87,12 +93,11 @@ export class ExecutionState {
     };
     const fireTimer = timerSteps.timersOfAtEnd();
     const done = runAs(fakes.runtime, async () => atEnd?.(this.#trackReads(reads))).then(
-      (verdict) =>
-        end(() =>
-          verdict === false || verdict instanceof Because
-            ? this.#evidenceFor(verdict, reads)
-            : undefined,
-        ),
+      (verdict) => {
+        onResult(verdict);
+        const hasFailed = verdict === false || verdict instanceof Because;
+        end(() => (hasFailed ? this.#evidenceFor(verdict, reads) : undefined));
+      },
       (error) => end(() => evidenceOfError(name, error)),
     );
     const hasEnded = () => {

@@ -4,7 +4,7 @@
  */
 
 import { truncateLine } from '../../tasks/step-text.ts';
-import { actorNameOf, isNonFault, type NamedStep } from '../enabled-step.ts';
+import { actorNameOf, BY_AGE, isNonFault, type NamedStep } from '../enabled-step.ts';
 import type { Execution } from '../execution.ts';
 import type { Task } from '../task.ts';
 import { type Choice, defaultStep, pathTo, type Schedules, signatureOf } from './schedules.ts';
@@ -111,6 +111,8 @@ export class PrefixPolicy implements Policy {
  * another one, or is skipped.
  */
 export class ReplayPolicy implements Policy {
+  /** Whether it has chosen among equal statements by a name without `BY_AGE`, which may have meant another of them. */
+  isAmbiguous = false;
   readonly #keys: string[];
 
   constructor(keys: readonly string[]) {
@@ -121,12 +123,15 @@ export class ReplayPolicy implements Policy {
 
   choose(steps: readonly NamedStep[], execution: Execution): NamedStep | undefined {
     const preferred = steps.find(({ isDefault }) => isDefault);
-    if (preferred && !steps.some(({ key }) => key === this.#keys[0])) return preferred;
+    const named = (key = '') =>
+      steps.find((step) => step.key.replace(BY_AGE, '') === key.replace(BY_AGE, ''));
+    if (preferred && !named(this.#keys[0])) return preferred;
     for (let key = this.#keys.shift(); key !== undefined; key = this.#keys.shift()) {
       const isOfTask = (step: NamedStep) =>
         isNonFault(step) &&
         [':', '#'].some((sign) => `${key}:`.startsWith(actorNameOf(step) + sign));
-      const step = steps.find((candidate) => candidate.key === key) ?? steps.find(isOfTask);
+      const step = named(key) ?? steps.find(isOfTask);
+      if (step?.hasEqual && !key.endsWith(BY_AGE)) this.isAmbiguous = true;
       if (step !== undefined) return step;
     }
     return defaultStep(steps, execution);

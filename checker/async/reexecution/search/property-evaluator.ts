@@ -14,6 +14,8 @@ import { testsOf } from '../../tasks/property-reactions.ts';
 import type { Execution } from '../execution.ts';
 import { BuiltInChecks, describeHang, describeOpenTransaction } from './built-in-checks.ts';
 import { ExecutionState, type PropertyEvidence } from './execution-state.ts';
+import { FalsyResults } from './falsy-results.ts';
+import type { KnownFields } from './known-fields.ts';
 
 /** A violation, or a witness that is reached. */
 export interface PropertyVerdict extends PropertyEvidence {
@@ -29,18 +31,22 @@ interface Comparison {
 /** Evaluates the declared and the built-in properties in the executions of one search. */
 export class PropertyEvaluator {
   readonly builtIns: BuiltInChecks;
+  readonly falsyResults = new FalsyResults();
   /** Whether any execution has come to a regular end, where `atEnd` is evaluated. */
   hasReachedEnd = false;
   readonly #properties: readonly Property<Subject>[];
   readonly #unchecked: readonly Property<Subject>[];
   readonly #serial: Comparison | undefined;
+  readonly #fields: KnownFields;
 
   /** @param unchecked properties that get no verdict, but may expect a task to fail */
   constructor(
     properties: readonly Property<Subject>[],
-    serial: Comparison | undefined,
+    fields: KnownFields,
+    serial?: Comparison,
     unchecked: readonly Property<Subject>[] = [],
   ) {
+    this.#fields = fields;
     this.#serial = serial;
     this.#properties = properties;
     this.#unchecked = unchecked;
@@ -55,8 +61,9 @@ export class PropertyEvaluator {
     isUndecided: (name: string) => boolean,
   ): Promise<readonly PropertyVerdict[]> {
     const undecided = this.#properties.filter(({ name, atEnd }) => !atEnd && isUndecided(name));
-    if (undecided.length === 0) return [];
-    const state = await ExecutionState.capture(execution);
+    const state = undecided.length > 0 ? await ExecutionState.capture(execution) : undefined;
+    this.#fields.note(execution, (state ?? execution.fakes).byName);
+    if (state === undefined) return [];
     return undecided.flatMap((property): readonly PropertyVerdict[] => {
       const { name, kind } = property;
       const evidence = state.evaluate(property);
@@ -77,6 +84,7 @@ export class PropertyEvaluator {
     if (hang !== undefined) await execution.environment.quiescence.confirmHang('a task');
     const transaction = hang === undefined ? describeOpenTransaction(execution) : undefined;
     const state = await ExecutionState.capture(execution);
+    this.#fields.note(execution, state.byName);
     const reads = new Set<string>();
     const declared: PropertyVerdict[] = [];
     if (hang === undefined && transaction === undefined) {
@@ -87,7 +95,10 @@ export class PropertyEvaluator {
       for (const property of [...this.#properties, ...this.#unchecked].filter(
         ({ atEnd }) => atEnd,
       )) {
-        const evaluate = () => state.evaluateAtEnd(property, reads);
+        const evaluate = () =>
+          state.evaluateAtEnd(property, reads, (result) =>
+            this.falsyResults.note(property.name, result),
+          );
         const evidence = property.serial
           ? serialViolation
           : await execution.servers.runSandboxed(`atEnd "${property.name}"`, evaluate);

@@ -77,8 +77,9 @@ export class Schedules {
     for (const step of candidates) {
       if (step.delayedStep) continue;
       const isPreemption = isNonFault(step) && !free.includes(step);
-      const preemptions = (previous?.preemptions ?? 0) + Number(isPreemption);
-      const cost = (previous?.cost ?? 0) + Number(!free.includes(step));
+      const { weight = 1 } = step;
+      const preemptions = (previous?.preemptions ?? 0) + weight * Number(isPreemption);
+      const cost = (previous?.cost ?? 0) + weight * Number(!free.includes(step));
       const delayKey = steps.find(({ delayedStep }) => delayedStep === step)?.key;
       const choice = { previous, key: step.key, signature, preemptions, cost, delayKey };
       if (preemptions > this.#bound) this.pruned++;
@@ -105,9 +106,12 @@ export class Schedules {
   }
 }
 
-/** To defer something and complete it at once equals the direct step, which is tried anyway. */
+/**
+ * To defer something and complete it at once equals the direct step, which is tried anyway. A further deferral is no alternative, because
+ * it is never free, and the execution would end there.
+ */
 const withoutRedundant = (steps: readonly NamedStep[]): readonly NamedStep[] =>
-  steps.some((step) => isNonFault(step) && !step.endsDeferral)
+  steps.some((step) => isNonFault(step) && step.kind !== 'deferral' && !step.endsDeferral)
     ? steps.filter(({ endsDeferral }) => !endsDeferral)
     : steps;
 

@@ -146,7 +146,7 @@ class ProcessReplay implements Runtime {
     const call = this.#requests.get(source)?.call ?? this.host.timers.callOf(source);
     if (call === undefined)
       throw new ModelError(
-        `${this.#name} has no pending request or timer with the number ${source}.`,
+        `${this.#name} skipped a call or a timer when it was replayed with the same responses, so it has hidden mutable state, such as a module-level cache. Create that state inside the task, or load the modules with freshModules.`,
       );
     this.#current = call;
     if (resolver === undefined) {

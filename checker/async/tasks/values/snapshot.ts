@@ -101,11 +101,21 @@ export const dataIn = (snapshot: unknown): unknown =>
  * The data of a value that is never restored, such as the result of a task. It omits functions and whatever else properties cannot see.
  * @param label names the value in errors
  * @param isForProperties see `CapturePolicy`
+ * @param classes receives the prototypes of the instances in the value
  */
-export const dataOf = (value: unknown, label: string, isForProperties = false): unknown =>
-  isShortPrimitive(value)
-    ? value
-    : dataFrom(capture(value, label, { ...DATA_ONLY, isForProperties }).tree, label);
+export function dataOf(
+  value: unknown,
+  label: string,
+  isForProperties = false,
+  classes?: Set<object>,
+): unknown {
+  if (isShortPrimitive(value)) return value;
+  const whyUncopyable = (instance: object) => void classes?.add(Object.getPrototypeOf(instance));
+  return dataFrom(
+    capture(value, label, { ...DATA_ONLY, isForProperties, whyUncopyable }).tree,
+    label,
+  );
+}
 
 const DATA_ONLY: CapturePolicy = { keyOf: nameOf, allows: () => true, propertiesOf };
 
