@@ -63,6 +63,15 @@ export function primaryPath(trace: Trace, files: Files): string {
     : inFolderOfModule(path, trace.module ?? '');
 }
 
+/** A path at which a trace without the declared timing or faults of the network does not replace one that has them. */
+export function besideDeclaredNetwork(path: string, { declared }: Trace, files: Files): string {
+  const existing =
+    declared && ignoringErrors(() => traceFromJson(files.read(`${path}.json`) ?? ''));
+  return existing && existing.parameters['network'] !== 'any'
+    ? inSubfolder('any-network', path)
+    : path;
+}
+
 /** The path for a violation that `--all` did not expect: that of a plain check, unless a recorded trace belongs there. */
 export function unexpectedPath(trace: Trace, spec: Spec, files: Files): string {
   const path = primaryPath(trace, files);

@@ -78,6 +78,17 @@ describe.each<[string, Fields]>([
   });
 });
 
+test('a trace without the timing does not replace one with it', async () => {
+  const checked = charges('loss', { faults: { loss: 1 }, scopes: { timed: {}, ...ONLY_ANY } });
+  const { files } = await checkCommand(checked);
+  const timed = files.get('counterexamples/charges/one-charge.json');
+  expect(timed).toContain('"synchronous": true');
+  await run(['check', 'charges', '--scope', 'any network'], [checked], { files });
+  expect(files.get('counterexamples/charges/one-charge.json')).toBe(timed);
+  const untimed = 'counterexamples/charges/any-network/one-charge.json';
+  expect((await run(['replay', untimed], [checked], { files })).code).toBe(0);
+});
+
 test('a sweep searches scopes that differ only in such a setting', async () => {
   const checked = charges('loss', { scopes: { calm: {}, lossy: { loss: 1 } } });
   expect((await checkCommand(checked, '--sweep', 'network=any')).text).toMatch(/violated/i);
