@@ -84,6 +84,13 @@ describe('a witness that the timing rules out', () => {
     },
   );
 
+  test('is marked in the JSON report by the scope that dropped the timing', async () => {
+    const checked = impatient({ scopes: { timed: {}, ...ONLY_ANY } });
+    const { scopes } = JSON.parse((await checkCommand(checked, '--format', 'json')).out);
+    expect(scopes[0]).not.toHaveProperty('timingDropped');
+    expect(scopes[1]).toMatchObject({ timingDropped: true, parameters: { synchronous: false } });
+  });
+
   test('counts in a scope that itself declares no timing', async () => {
     expect((await checkCommand(impatient({ scopes: { timed: {}, any: UNTIMED } }))).code).toBe(0);
   });
