@@ -1,5 +1,6 @@
 import { existsSync, readFileSync } from 'node:fs';
 import { UsageError } from '../../language/errors.ts';
+import { settingsToRepeat } from '../../language/spec/any-network.ts';
 import { configure } from '../../language/spec/configuration.ts';
 import type { Spec } from '../../language/spec/spec.ts';
 import { traceFromJson } from '../../output/render/trace-json.ts';
@@ -19,7 +20,8 @@ export function loadCounterexample(spec: Spec, file: string): TestCase {
   const trace = traceFromJson(readFileSync(file, 'utf8'));
   if (trace.spec !== spec.name)
     throw new UsageError(`runsToDrive: ${file} is a trace of ${trace.spec}, not of ${spec.name}.`);
-  const { variant, parameters: set, property } = trace;
+  const { variant, property } = trace;
+  const set = settingsToRepeat(trace);
   const configuration = configure(spec, { variant: variant ?? undefined, set });
   const executions = executionsOfTrace(trace, configuration);
   if ('verdict' in executions)
