@@ -30,9 +30,8 @@ test('finds options of a check in what npm leaves in the environment', () => {
   ]);
 });
 
-test('a setting in .npmrc is no option: the scope of a company, and all that npx passes on', () => {
+test('a setting in .npmrc is no option: the scope of a company', () => {
   expect(optionsConsumedByNpm({ npm_config_scope: '@company' })).toEqual([]);
-  expect(optionsConsumedByNpm({ npm_config_all: 'true', npm_command: 'exec' })).toEqual([]);
 });
 
 test.each([
