@@ -30,7 +30,7 @@ export interface Observations extends DiagnosticEvidence {
   readonly idleProcesses?: readonly string[] | undefined;
   /** Whether a fault with an unlimited budget has dropped messages that a finite budget could keep. */
   readonly hasOverflowed?: boolean | undefined;
-  /** Whether a full channel has dropped a message in a network with a latency. */
+  /** Whether a full channel has dropped a message in a network with a latency or late messages. */
   readonly hasExceededCapacity?: boolean | undefined;
   /** The functions and properties whose purity was tested in only a sample of their calls. */
   readonly sampledCalls?: readonly string[];

@@ -1,11 +1,12 @@
 /**
- * With a latency, messages stay in flight while time passes. A limit on their number can then prune a due timer, which stops the clock, or
+ * With a latency or the fault `late`, messages stay in flight while time passes. A limit on their number can then prune a due timer, which stops the clock, or
  * drop the same message in every execution.
  */
 
 import type { Finding } from '../../../language/findings/finding.ts';
 import { inFlightBoundIndex } from '../../../language/property/bound.ts';
 import type { Configuration } from '../../../language/spec/configuration.ts';
+import { hasDelays } from '../../../language/spec/delays.ts';
 import { formatLatency } from '../../../language/spec/latency.ts';
 import type { CheckResult } from '../../engine/result.ts';
 import { meets, type SearchedScopes } from '../detector.ts';
@@ -15,14 +16,16 @@ export const findLimitedLatency = ({ configurations, results }: SearchedScopes):
 
 function limitedLatency(configuration: Configuration, result: CheckResult): Finding | undefined {
   const { spec, scope, environment } = configuration;
-  if (environment.maxLatency === 0 || !meets('a pass', result)) return undefined;
+  if (!hasDelays(environment) || !meets('a pass', result)) return undefined;
   const effect = effectOfLimit(configuration, result);
   if (effect === undefined) return undefined;
   const place = scope === undefined ? '' : ` in the scope "${scope}"`;
+  const delay =
+    environment.maxLatency > 0 ? `a latency of ${formatLatency(environment)}` : 'late messages';
   return {
     code: 'latency-limited',
     subject: scope ?? spec,
-    seen: `With a latency of ${formatLatency(environment)}${place}, ${effect}.`,
+    seen: `With ${delay}${place}, ${effect}.`,
     why: 'This may hide a violation, because a message can take its full latency only if there is room for all that are sent meanwhile.',
     remedy:
       'Raise the limit until it is never reached. If no limit suffices, as with pauses, also check a scope without them, and accept the warning for this one. See "Limits on messages" in docs/how-to/checking-timeouts.md.',

@@ -1,6 +1,7 @@
 /** Reads the statistics of a search. Nothing here calls the model. */
 
 import type { Configuration } from '../../../language/spec/configuration.ts';
+import { hasDelays } from '../../../language/spec/delays.ts';
 import type { Exploration } from '../../engine/engine.ts';
 import { skips } from '../../engine/purposes.ts';
 import type { SearchOptions, SearchSoFar, SymmetryEffect } from '../../engine/result.ts';
@@ -55,7 +56,7 @@ export function readStatistics(
     hashBits: FINGERPRINT_BITS,
     hasKeyContaining: compiled.hasKeyContaining,
     hasOverflowed: compiled.protocol?.connections?.hasOverflowed,
-    ...(configuration.environment.maxLatency > 0 && {
+    ...(hasDelays(configuration.environment) && {
       hasExceededCapacity: compiled.protocol?.values.inboxes.hasExceededCapacity,
     }),
     sent: compiled.sent,
