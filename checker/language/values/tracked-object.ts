@@ -52,7 +52,10 @@ export abstract class TrackedObject implements ProxyHandler<object> {
     return !this.preventExtensions(target);
   }
 
-  set(_: object, name: string | symbol): never {
+  set(_: object, name: string | symbol, value: unknown, receiver: object): boolean {
+    // An object that inherits from a state may get fields of its own.
+    if (!this.#isField(name) && Object.isExtensible(receiver))
+      return Reflect.set({}, name, value, receiver);
     throw new TypeError(`Cannot assign to read only property '${String(name)}' of a state`);
   }
 

@@ -1,4 +1,4 @@
-import { isOrdered, Map } from 'immutable';
+import { isOrdered, Map, Seq } from 'immutable';
 import { isPlain } from '../../language/values/canonical-key.ts';
 import type { Cloner } from '../../language/values/clones.ts';
 import { ProcessId } from '../../language/values/process-id.ts';
@@ -8,16 +8,23 @@ import { ProcessId } from '../../language/values/process-id.ts';
  * keyed by process ids keeps its order if that is the initial order, because a function may rely on it.
  */
 export function cloneFields(value: unknown, initial: unknown, cloner: Cloner): unknown {
-  if (!isPlain(value)) return cloneField(value, initial, cloner);
+  if (!isPlain(value)) return cloneField(value, idsOf(initial), cloner);
   const entries = Object.entries(value).map(([name, item]) => [
     name,
-    cloneField(item, Reflect.get(Object(initial), name), cloner),
+    cloneField(item, idsOf(Reflect.get(Object(initial), name)), cloner),
   ]);
   return Object.fromEntries(entries);
 }
 
-const cloneField = (value: unknown, initial: unknown, cloner: Cloner): unknown =>
-  isProcessMap(value) && isProcessMap(initial) && value.keySeq().equals(initial.keySeq())
+const idsOf = (value: unknown) => (isProcessMap(value) ? [...value.keys()] : undefined);
+
+/** @param order the keys of the field's initial value, if that is a map keyed by process ids */
+export const cloneField = (
+  value: unknown,
+  order: readonly unknown[] | undefined,
+  cloner: Cloner,
+): unknown =>
+  order && isProcessMap(value) && value.keySeq().equals(Seq(order))
     ? cloner.cloneObject(value, () =>
         Map(value.toArray().map(([key, item]) => [key, cloner.copyOf(item)])),
       )

@@ -35,6 +35,8 @@ export interface Field {
   readonly slot: number;
   /** The process ids that its slots stand for, in order; undefined unless the field is such a Map. */
   readonly keys: readonly ProcessId[] | undefined;
+  /** The same ids, also if such a Map has become a single slot, because a model may still rely on their order. */
+  readonly order: readonly ProcessId[] | undefined;
   /** Set if the collection is split into one slot for each key that it has in any state. */
   readonly split: KeySlots | undefined;
   /** Interns the values of the field's slots. */
@@ -114,13 +116,15 @@ export class Slots {
       const parts = this.#addParts(`${name}.`, value);
       return { name, slot, width: this.#count - slot, parts };
     }
-    const keys = isWhole ? undefined : processMapKeys(value);
+    const order = processMapKeys(value);
+    const keys = isWhole ? undefined : order;
     const kind = !keys && Object.hasOwn(capacities, name) ? kindOf(value) : undefined;
     const split = kind && new KeySlots(kind, capacities[name]!, this.keyCounter);
     const field = {
       name,
       slot,
       keys,
+      order,
       split,
       values: new Interner(this.#structures),
       decoded: new Map(),
