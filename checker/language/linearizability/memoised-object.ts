@@ -3,6 +3,7 @@ import { ImpurityError, ModelError } from '../errors.ts';
 import { CloneCache, type Cloner, findImpurity } from '../values/clones.ts';
 import { formatModelValue } from '../values/format.ts';
 import type { ProcessId } from '../values/process-id.ts';
+import { withWritesWatched } from '../values/watch-fields.ts';
 import { keyOf } from './equality.ts';
 import { formatCall } from './format-call.ts';
 import { InternTable } from './intern-table.ts';
@@ -75,8 +76,10 @@ export class MemoisedObject {
   #computeEffect(state: number, operation: ClientCall): Effect | null {
     const { client, call } = operation;
     const before = this.states.valueOf(state);
-    const run = ({ copyOf }: Pick<Cloner, 'copyOf'> = { copyOf: (value) => value }) =>
-      this.#object.apply(copyOf(before), copyOf(call), client);
+    const run = ({ copyOf }: Pick<Cloner, 'copyOf'> = { copyOf: (value) => value }) => {
+      const [state, request] = withWritesWatched([copyOf(before), copyOf(call)] as const);
+      return this.#object.apply(state, request, client);
+    };
     const result = run();
     const applyCount = this.#applyCount++;
     const isChecked = applyCount < INITIAL_CHECKS || applyCount % SAMPLE_INTERVAL === 0;

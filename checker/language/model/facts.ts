@@ -2,6 +2,7 @@
 
 import { isOrdered, isRecord, Set } from 'immutable';
 import { mapValues } from '../collections.ts';
+import { DynamicVariable } from '../dynamic-variable.ts';
 import { ModelError } from '../errors.ts';
 import { unknownName } from '../suggestions.ts';
 import { a, aFunction, fields, optional, recordOf, validateArguments } from '../validators.ts';
@@ -23,6 +24,7 @@ interface FactsDefinition<Locals, F extends Facts> {
   readonly facts: F;
   /**
    * For each role, a function that returns the facts that a step establishes. Each kind has one fact, several, or a falsy value for none.
+   * A fact that can itself be `false`, `null` or `undefined` must be in an array: `condition && [fact]`.
    */
   readonly by: {
     readonly [Role in keyof Locals]?: (
@@ -31,13 +33,26 @@ interface FactsDefinition<Locals, F extends Facts> {
       self: ProcessId,
       kind: StepKind,
     ) => {
-      readonly [Kind in keyof F]?: FactOf<F[Kind]> | Iterable<FactOf<F[Kind]>> | Falsy;
+      readonly [Kind in keyof F]?: BareFact<F[Kind]> | (Iterable<FactOf<F[Kind]>> & object) | Falsy;
     };
   };
 }
 
 type FactOf<S> = S extends Set<infer Fact> ? Fact : never;
 type Falsy = false | null | undefined;
+
+/**
+ * A fact outside an array, unless its type includes a value that means "no fact". `Rest` is that type without such values. Unlike `Exclude`,
+ * inference also gives an answer for a type parameter.
+ */
+type BareFact<S> = S extends Set<infer Fact> & Iterable<infer Rest | Falsy>
+  ? { fact: Fact } extends { fact: Rest }
+    ? Fact
+    : never
+  : never;
+
+/** Is told the kind of a fact that is recorded as a bare `true`, whose counterpart `false` would be dropped. */
+export const bareTrueListener = new DynamicVariable<(kind: string) => void>(() => {});
 
 type StepArguments = readonly [before: unknown, after: unknown, self: ProcessId, kind: StepKind];
 
@@ -72,6 +87,7 @@ export function remember<Locals, Parameters, R extends Rules, F extends Facts>(
       const newFacts = Object.entries(getFacts(...step)).flatMap(([kind, result]) => {
         if (!Object.hasOwn(facts, kind))
           throw new ModelError(unknownName('fact kind', kind, Object.keys(facts)));
+        if (result === true) bareTrueListener.value(kind);
         return toFacts(result).map((fact) => ({
           kind,
           fact: isPlain(fact) ? value(fact) : fact,

@@ -8,9 +8,10 @@ import { describeValue } from '../errors.ts';
 import { lacksReturn } from '../validators.ts';
 import { isPlain } from './canonical-key.ts';
 import { ProcessId } from './process-id.ts';
+import { watchedRun } from './watched-run.ts';
 
 /** Methods that people forget to call: `!votes.isEmpty` is always false. */
-export const MUST_BE_CALLED = /^(isEmpty|first|last|count)$/;
+export const MUST_BE_CALLED: ReadonlySet<string> = new Set(['isEmpty', 'first', 'last', 'count']);
 
 const LOOKUPS = /^(get|has|includes)$/;
 
@@ -26,20 +27,20 @@ export function describeMisuse(
   method: string,
   first: unknown,
 ): string | undefined {
-  if (LOOKUPS.test(method) && isNameOfProcess(receiver, first)) {
+  if (typeof first === 'string' && LOOKUPS.test(method) && isNameOfProcess(receiver, first)) {
     const kind = Map.isMap(receiver) ? 'a Map whose keys are' : 'a collection of';
     return `"${first}" from ${kind} process ids, not names. Pass an id, or use some((one) => …).`;
   }
-  if (KEY_LOOKUPS.test(method) && (Array.isArray(first) || isPlain(first)))
+  // A watched run rejects such a lookup only if it changes a result.
+  if (!watchedRun.value && KEY_LOOKUPS.test(method) && (Array.isArray(first) || isPlain(first)))
     return `${describeValue(first)} from a ${receiver.constructor.name}, which compares objects and arrays by identity. Write ${method}(value({ … })), or use a List instead of an array.`;
-  if (CALLBACK_METHODS.test(method) && typeof first === 'function' && lacksReturn(String(first)))
+  if (typeof first === 'function' && CALLBACK_METHODS.test(method) && lacksReturn(String(first)))
     return `the results of a callback that returns nothing. Write ${method}((one) => { return …; }), or remove the braces.`;
   return undefined;
 }
 
 /** Whether a string is the name of a process whose id is a key of a Map, or a member of another collection. */
-function isNameOfProcess(collection: object, name: unknown): boolean {
-  if (typeof name !== 'string') return false;
+function isNameOfProcess(collection: object, name: string): boolean {
   // Only arrays and collections have methods that look something up.
   const members = Map.isMap(collection)
     ? collection.keySeq()

@@ -1,33 +1,34 @@
 import { mapValues } from '../../language/collections.ts';
 import { ignoringErrors } from '../../language/errors.ts';
 import type { ModelInstance } from '../../language/model/instance.ts';
+import { definitionOf } from '../../language/model/mutable/pure-role.ts';
 import { type Wrap, wrapModelFunctions } from '../../language/model/transform.ts';
 import { type Predicate, predicatesOf } from '../../language/property/property.ts';
-import { wrapPredicate } from '../../language/property/wrap-predicates.ts';
+import { wrapPredicate, wrapProperty } from '../../language/property/wrap-predicates.ts';
 import type { Configuration } from '../../language/spec/configuration.ts';
+import type { AnyFunction } from '../../language/values/wrappers.ts';
 import { checkDeadline } from '../limits/deadline.ts';
 import { transitionSystemOf } from '../semantics/configured-system.ts';
 import { casesOf, type PredicateInput } from '../semantics/evaluate-predicate.ts';
-import type { StateView } from '../semantics/state-view.ts';
 import type { ModelState } from '../semantics/transition-system.ts';
+
+/** Returns the wrapper for the model's functions, or for those of one predicate of the property with this name. */
+export type WrapFor = (property?: string, predicate?: Predicate) => Wrap;
 
 /**
  * Calls the functions of a model and its properties in some states and on the steps from them, through wrappers. Diagnostics use this to
  * observe the user's code after a search, without slowing down the search itself.
- * @param wrapFor returns the wrapper for the model's functions, or for those of the property with this name
- * @param onState is called with each state before the predicates are
  */
 export function callFunctions(
   configuration: Configuration,
   states: readonly ModelState[],
-  wrapFor: (property?: string) => Wrap,
-  onState: (view: StateView) => void = () => {},
+  wrapFor: WrapFor,
 ): void {
   const model = wrapHistory(wrapModelFunctions(configuration.model, wrapFor()), wrapFor());
   const system = transitionSystemOf({ ...configuration, model });
   const predicates = configuration.properties.flatMap((property) =>
     predicatesOf(property).map((predicate) =>
-      wrapPredicate(predicate, (fn) => wrapFor(property.name)(`property "${property.name}"`, fn)),
+      wrapPredicate(predicate, wrapperOfProperty(property.name, wrapFor)),
     ),
   );
   const stepPredicates = predicates.filter(({ type }) => STEP_PREDICATES.includes(type));
@@ -37,9 +38,7 @@ export function callFunctions(
   };
   const viewOf = (state: ModelState) => {
     checkDeadline();
-    const view = system.view(state);
-    onState(view);
-    return view;
+    return system.view(state);
   };
   for (const state of states) {
     const before = viewOf(state);
@@ -49,6 +48,32 @@ export function callFunctions(
         evaluate(stepPredicates, { state: viewOf(target), before, step });
     });
   }
+}
+
+const wrapperOfProperty =
+  (name: string, wrapFor: WrapFor) =>
+  <Fn extends AnyFunction>(fn: Fn, predicate: Predicate): Fn =>
+    wrapFor(name, predicate)(`property "${name}"`, fn);
+
+/** Wraps every function that gets a part of a state. Mutable roles are left out, because they get copies of their own. */
+export function wrapUserFunctions(configuration: Configuration, wrapFor: WrapFor): Configuration {
+  const { model, properties, bounds } = configuration;
+  const wrap = wrapFor();
+  const withRoles = wrapModelFunctions(model, (name, fn, _, role = '') =>
+    model.roles[role] && definitionOf(model.roles[role]) ? fn : wrap(name, fn),
+  );
+  return {
+    ...configuration,
+    model: wrapRecord(wrapHistory(withRoles, wrap), wrap),
+    properties: properties.map((one) => wrapProperty(one, wrapperOfProperty(one.name, wrapFor))),
+    bounds: bounds.map((bound) => {
+      const { name, measure } = bound;
+      if (!('compute' in measure)) return bound;
+      // The wrapper has the type of the function.
+      const compute = wrap(`bound ${name}`, measure.compute) as () => number;
+      return { ...bound, measure: { ...measure, compute } };
+    }),
+  };
 }
 
 /**
@@ -62,6 +87,12 @@ function wrapHistory(model: ModelInstance, wrap: Wrap): ModelInstance {
     (fn, role) => fn && wrap(`history note of role ${role}`, fn),
   );
   return { ...model, history: { ...model.history, observers } };
+}
+
+function wrapRecord(model: ModelInstance, wrap: Wrap): ModelInstance {
+  if (model.history === undefined || model.history.isBuiltIn) return model;
+  const record = wrap('history record', model.history.record);
+  return { ...model, history: { ...model.history, record } };
 }
 
 const STEP_PREDICATES: readonly Predicate['type'][] = ['transition', 'step', 'refinement'];

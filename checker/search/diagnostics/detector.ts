@@ -10,6 +10,7 @@ import type { DiagnosticEvidence } from '../engine/evidence.ts';
 import type { OptionalWork } from '../engine/purposes.ts';
 import type { CheckResult, PropertyResult, SearchOptions } from '../engine/result.ts';
 import type { Deadline } from '../limits/deadline.ts';
+import type { WrapFor } from './call-functions.ts';
 import type { watchVariables } from './hidden-state/changed-variables.ts';
 import type { SearchSample } from './sample.ts';
 
@@ -44,6 +45,8 @@ export interface SearchObserver {
   readonly wrap?: Wrap;
   /** Wraps the properties or the history variable. */
   instrument?(configuration: Configuration): Configuration;
+  /** Wraps the user's functions for the watched run of each purity test (`watched-run.ts`), which `listenTo` and `wrap` do not see. */
+  readonly wrapWatchedRuns?: WrapFor;
   conclude(search: FinishedSearch): DetectorConclusion | Promise<DetectorConclusion>;
   /** Adds the likely cause to an error that ended the search, or returns a better error. */
   explain?(error: unknown): unknown;

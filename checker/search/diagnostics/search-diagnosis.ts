@@ -3,13 +3,15 @@ import { lazy } from '../../language/lazy.ts';
 import type { ModelInstance } from '../../language/model/instance.ts';
 import { type Wrap, wrapModelFunctions } from '../../language/model/transform.ts';
 import type { Configuration } from '../../language/spec/configuration.ts';
-import { asWrapperOf } from '../../language/values/wrappers.ts';
+import { watchedRun } from '../../language/values/watched-run.ts';
+import { type AnyFunction, asWrapperOf } from '../../language/values/wrappers.ts';
 import type { Exploration } from '../engine/engine.ts';
 import { type DiagnosticEvidence, mergeEvidence } from '../engine/evidence.ts';
 import { skips } from '../engine/purposes.ts';
 import type { CheckResult, PropertyResult, SearchOptions } from '../engine/result.ts';
 import type { Deadline } from '../limits/deadline.ts';
 import { setActivity } from '../limits/running-call.ts';
+import { wrapUserFunctions } from './call-functions.ts';
 import { CoverageRecorder } from './coverage/recorder.ts';
 import { type Detector, meets, type SearchObserver, type SearchStart } from './detector.ts';
 import { DETECTORS } from './detectors.ts';
@@ -46,9 +48,9 @@ export class SearchDiagnosis {
 
   /** The configuration for the engine, with its functions wrapped for observation. */
   instrument(model: ModelInstance): Configuration {
-    const plain = { ...this.configuration, model };
-    const watched =
-      model.kind === 'system' ? plain : observed(plain, [...this.#observers.values()]);
+    const observers = [...this.#observers.values()];
+    const inner = withWatchedRuns({ ...this.configuration, model }, observers);
+    const watched = model.kind === 'system' ? inner : observed(inner, observers);
     return this.#recorder?.instrument(watched) ?? watched;
   }
 
@@ -100,6 +102,19 @@ export class SearchDiagnosis {
   }
 }
 
+/** A function that calls `watched` in the watched run of a purity test, and `usual` at other times. */
+const ifWatched = <Fn extends AnyFunction>(watched: Fn, usual: Fn): Fn =>
+  asWrapperOf(usual, (...args) => (watchedRun.value ? watched(...args) : usual(...args)));
+
+function withWatchedRuns(original: Configuration, observers: readonly SearchObserver[]) {
+  const hooks = observers.flatMap(({ wrapWatchedRuns }) => wrapWatchedRuns ?? []);
+  if (hooks.length === 0) return original;
+  return wrapUserFunctions(original, (property, predicate) => (name, fn) => {
+    const watched = hooks.reduce((run, hook) => hook(property, predicate)(name, run), fn);
+    return ifWatched(watched, fn);
+  });
+}
+
 /** Installs the hooks of the observers. The listeners of a function are chosen once, and share one wrapper. */
 function observed(original: Configuration, observers: readonly SearchObserver[]): Configuration {
   const wrap: Wrap = (name, fn, isHandler = false, role = '') => {
@@ -111,7 +126,11 @@ function observed(original: Configuration, observers: readonly SearchObserver[])
       for (const listener of listeners) listener(args, outcome);
       return outcome;
     });
-    return observers.reduce((run, one) => one.wrap?.(name, run, isHandler, role) ?? run, heard);
+    const all = observers.reduce(
+      (run, one) => one.wrap?.(name, run, isHandler, role) ?? run,
+      heard,
+    );
+    return ifWatched(fn, all);
   };
   const wrapped = { ...original, model: wrapModelFunctions(original.model, wrap) };
   return observers.reduce((inner, one) => one.instrument?.(inner) ?? inner, wrapped);

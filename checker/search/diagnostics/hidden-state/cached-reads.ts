@@ -57,6 +57,7 @@ function callAndRecordReads(
       const field = fieldRead(owner, name);
       if (field !== undefined) getOrCreate(reads, owner, () => new Set()).add(field);
     },
+    true,
   );
   const result = fn(...args.map((argument) => watch(argument) as never));
   isRunning = false;

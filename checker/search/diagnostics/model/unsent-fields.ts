@@ -3,7 +3,7 @@
 import { getOrCreate } from '../../../language/collections.ts';
 import type { Finding } from '../../../language/findings/finding.ts';
 import type { SourceLocation } from '../../../language/findings/source-location.ts';
-import { callerLocation } from '../../../language/findings/stack.ts';
+import { callerLocation, isCalledByUser } from '../../../language/findings/stack.ts';
 import { noteFirstSighting } from '../../../language/first-sightings.ts';
 import type { Message } from '../../../language/model/effects.ts';
 import type { Delivered } from '../../../language/model/role.ts';
@@ -28,11 +28,11 @@ export class UnsentFields {
   /** Wraps a message so that reads of missing fields are recorded. */
   watch(message: Delivered<Message>): Delivered<Message> {
     const { kind } = message;
-    return watchOwnFields(message, ({ name: field, isByUser }) => {
+    return watchOwnFields(message, ({ name: field, callee }) => {
       const subject = `${kind}.${field}`;
       if (this.#missingReads.has(subject)) return;
       noteFirstSighting();
-
+      const isByUser = isCalledByUser(callee);
       this.#missingReads.set(subject, { kind, field, isByUser, locate: callerLocation() });
     });
   }

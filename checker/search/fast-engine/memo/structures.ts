@@ -15,7 +15,9 @@ import {
   recordProblem,
 } from '../../../language/values/malformed-values.ts';
 import { ProcessId } from '../../../language/values/process-id.ts';
+import { PROXY_TARGET } from '../../../language/values/proxy-target.ts';
 import { fieldOfRecord, recordTypeOf } from '../../../language/values/record-fields.ts';
+import { watchedRun } from '../../../language/values/watched-run.ts';
 import { recordInterned } from './intern-counter.ts';
 import { SequenceTable } from './sequence-table.ts';
 
@@ -99,6 +101,9 @@ export class Structures {
       return this.#atoms.get(value) ?? this.#addAtom(value, canonicalKey(value));
     const info = frozenInfoOf(value);
     if (info?.table === this.#id) return info.number;
+    // Walking through the proxies of a watched run would be slow.
+    const target: unknown = watchedRun.value && Reflect.get(value, PROXY_TARGET);
+    if (target !== undefined) return this.#numberOf(target, depth);
     if (depth === SUSPICIOUS_DEPTH) canonicalKey(value);
     const sequence = this.#sequenceOf(value, depth + 1);
     const number = sequence

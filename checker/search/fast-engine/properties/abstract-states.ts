@@ -2,6 +2,7 @@ import { getOrCreate } from '../../../language/collections.ts';
 import type { SystemAction, SystemInstance } from '../../../language/model/instance.ts';
 import { stringifyJson } from '../../../language/values/canonical.ts';
 import { formatJson } from '../../../language/values/format.ts';
+import { withWritesWatched } from '../../../language/values/watch-fields.ts';
 import { describeAction, validateAlternatives } from '../../semantics/state-machine.ts';
 import { Interner } from '../memo/interner.ts';
 import type { ModelCalls } from '../memo/model-calls.ts';
@@ -64,7 +65,10 @@ export class AbstractStates {
       () => {
         const state = this.#states.inputOf(id);
         // All interned states come from the refinement map or from the abstract system itself.
-        const changes = validateAlternatives(location, action.act(state as never));
+        const changes = validateAlternatives(
+          location,
+          action.act(withWritesWatched(state) as never),
+        );
         return changes.map((change) => this.idOf({ ...Object(state), ...change }));
       },
       () => this.format(id),

@@ -22,13 +22,14 @@ test('a function that turns impure after many calls is still found', () => {
   expect(callsUntilRejected(late, 3000)).toBeLessThan(2000);
 });
 
-test('a pure function runs twice in almost every call', () => {
+test('a pure function runs three times in almost every call, and the budget pays for one', () => {
   const calls = new ModelCalls(new Map());
   let runs = 0;
   const pure = () => Math.sign(++runs);
   for (let call = 0; call < 10_000; call++) calls.call(called, pure, String);
-  // The first 64 calls try two more copies.
-  expect(runs).toBe(20_000 + 2 * 64);
+  // The first 64 calls try one more copy, and pay for all.
+  expect(runs).toBe(30_000 + 64);
+  expect(calls.budget.runs).toBe(10_000 + 2 * 64);
   expect(calls.runs).toBe(10_000);
 });
 
