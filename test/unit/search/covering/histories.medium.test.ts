@@ -58,7 +58,10 @@ test('a process that keeps adding to a history does not hold up another', async 
 
 const lamps = protocol({
   name: 'lamps',
-  roles: () => ({ lamp: { count: 2, symmetric: true, role: lamp } }),
+  roles: () => ({
+    lamp: { count: 2, symmetric: true, role: lamp },
+    walker: { count: 0, role: lamp },
+  }),
 });
 const isFirst = (id: ProcessId) => `${id}` === 'lamp-1';
 const definition = { about: 'one lamp is special', network: 'any', properties: [] } as const;

@@ -26,6 +26,6 @@ describe.each([
   { family: 'any-network-endless-history', count: 40 },
   { family: 'any-network-asymmetric-history', count: 40 },
 ])('a covering search agrees with an unreduced one in $family', ({ family, count }) => {
-  test('on a few protocols', () => expectAgreement(family, 1, count / 10));
+  test('on a few protocols', () => expectAgreement(family, 301, count / 10));
   test(`on ${count} more`, { tags: ['full'] }, () => expectAgreement(family, 1001, count));
 });
