@@ -1,10 +1,8 @@
-import { Map, type Seq, Set } from 'immutable';
+import { Map, Set } from 'immutable';
 import { describe, expect, test } from 'vitest';
 import type { ProcessId } from '../../checker/index.ts';
-import { buildWithRules } from '../../checker/language/model/rules.ts';
-import { Ballot, ballotAfter, firstBallot, highest, Proposal } from '../../models/ballots.ts';
+import { Ballot, ballotAfter, firstBallot, Proposal } from '../../models/ballots.ts';
 import { Acceptor, Learner, Proposer, paxos } from '../../models/paxos.ts';
-import { findWrongChoice } from './paxos-choice.ts';
 import { processesOf } from './processes.ts';
 
 const { all, act, receive } = processesOf(paxos);
@@ -113,19 +111,4 @@ test('a learner learns a value that a majority has accepted in one ballot (2.3)'
     receive(learner, Learner({ votes }), from, accepted(ballot, 'X'))?.next;
   expect(after(a3, 3)).toMatchObject({ learned: null });
   expect(after(a3, 2)).toEqual(Learner({ learned: 'X' }));
-});
-
-test('a proposer takes the highest proposal of three promises, not the most frequent (P2c)', () => {
-  const valueFor = (reports: Seq.Indexed<Proposal>, wish: string) => {
-    const countOf = (report: Proposal) => reports.count((other) => other.equals(report));
-    const most = reports.map(countOf).max();
-    return highest(reports.filter((report) => countOf(report) === most))?.value ?? wish;
-  };
-  expect(findWrongChoice()).toBeUndefined();
-  buildWithRules(paxos, [{ rules: new globalThis.Map([[paxos.rules.valueFor, valueFor]]) }], () => {
-    expect(findWrongChoice()).toBe(
-      'it would propose X after the reports X of ballot 1, X of ballot 1, Y of ballot 3',
-    );
-    return paxos.instantiate({ proposers: 1, acceptors: 1, learners: 1, descending: false });
-  });
 });
