@@ -4,9 +4,18 @@ import { describe, expect, test } from 'vitest';
 import { folderOf } from '../../checker/commands/result-files/counterexample-files.ts';
 import { configure } from '../../checker/language/spec/configuration.ts';
 import { traceFromJson } from '../../checker/output/render/trace-json.ts';
+import { isSameRevision, revisionOf } from '../../checker/output/report/revisions.ts';
+import { checkConfiguration } from '../../checker/search/check.ts';
 import { runInMacrotask } from '../../checker/search/limits/macrotask.ts';
 import { replayTrace } from '../../checker/search/trace/replay.ts';
-import { type Entry, entriesOf, isRepeatedBy } from './catalogues.ts';
+import { searching } from '../oracles/reference/agreement.ts';
+import {
+  type Entry,
+  entriesOf,
+  isRepeatedBy,
+  type SavedScope,
+  scopesToSearch,
+} from './catalogues.ts';
 import { catalogueOf, runScript } from './projects.ts';
 
 /** The newest comes first, with the number of its specs and variants. */
@@ -58,7 +67,38 @@ async function expectReplays({ project, spec, results }: Entry) {
   }
 }
 
-// Only the latest copy of a spec is searched. For today's catalogue, `.ci/run` does that.
+/** The command loads the spec and compares its guarantees before it searches, so a limit of one state suffices. */
+async function expectSameGuarantees({ project, spec }: Entry) {
+  const line = `check ${spec.name} --all --max-states 1 --workers 1 --format json`;
+  const { out } = await runScript(project, line);
+  expect.soft(JSON.parse(out).guarantees, spec.name).toEqual([]);
+}
+
+async function expectSameSearch({ spec }: Entry, saved: SavedScope) {
+  const result = await checkConfiguration(
+    configure(spec, { scope: saved.name ?? undefined }),
+    searching('bfs', { purpose: 'verdict', symmetry: 'prove' }),
+  );
+  const { states, transitions, depth } = saved;
+  const counts = isSameRevision(saved, revisionOf(result, spec)) && { states, transitions, depth };
+  const subject = `${spec.name}: ${saved.name}`;
+  expect.soft(result, subject).toMatchObject({ complete: true, ...counts });
+  expect.soft(result.outcome, subject).not.toBe('violated');
+}
+
+async function expectAsSaved(entry: Entry, release: string, later: readonly Entry[]) {
+  if (later.some((copy) => isRepeatedBy(entry, copy))) return expectReplays(entry);
+  const scopes = scopesToSearch(
+    entry.results,
+    later.map(({ results }) => results),
+  );
+  if (scopes.length === entry.results.scopes.length) return expectPass(entry, release);
+  await expectSameGuarantees(entry);
+  await expectReplays(entry);
+  for (const scope of scopes) await expectSameSearch(entry, scope);
+}
+
+// Only the latest copy of a spec or a scope is searched. For today's catalogue, `.ci/run full` does that.
 describe('with its own saved results', () => {
   const later: Entry[] = [];
 
@@ -69,9 +109,7 @@ describe('with its own saved results', () => {
       if (later.length === 0) later.push(...(await entriesOf(process.cwd())));
       const entries = await entriesOf(catalogueOf(commit));
       expect(entries.reduce((sum, entry) => sum + checksOf(entry), 0)).toBe(checks);
-      for (const entry of entries)
-        if (later.some((copy) => isRepeatedBy(entry, copy))) await expectReplays(entry);
-        else await expectPass(entry, release);
+      for (const entry of entries) await expectAsSaved(entry, release, later);
       later.push(...entries);
     },
   );

@@ -1,6 +1,7 @@
-/** Loads the catalogue of a release, and finds those of its specs that a later catalogue repeats. */
+/** Loads the catalogue of a release, and finds those of its specs and scopes that a later catalogue repeats. */
 import { existsSync, readdirSync, readFileSync } from 'node:fs';
 import { join } from 'node:path';
+import { isDeepStrictEqual } from 'node:util';
 import { buildSync } from 'esbuild';
 import type { Files } from '../../checker/commands/io/files.ts';
 import { compareGuarantees } from '../../checker/commands/result-files/guarantees/compare-guarantees.ts';
@@ -9,6 +10,7 @@ import {
   readResults,
   resultsFiles,
 } from '../../checker/commands/result-files/results-json.ts';
+import { minBy } from '../../checker/language/collections.ts';
 import { exportedSpecs } from '../../checker/language/spec/exported-specs.ts';
 import type { Spec } from '../../checker/language/spec/spec.ts';
 import { hasGuarantees, type SpecResults } from '../../checker/output/report/spec-results.ts';
@@ -66,5 +68,42 @@ export function isRepeatedBy({ project, spec, code, results }: Entry, later: Ent
     hasGuarantees(results) &&
     hasGuarantees(later.results) &&
     compareGuarantees(spec, results, later.results).length === 0
+  );
+}
+
+export type SavedScope = SpecResults['scopes'][number];
+
+const searchOf = ({ network }: SpecResults, scope: SavedScope) => {
+  const { parameters, states, transitions, depth, cells } = scope;
+  return { network, parameters, states, transitions, depth, cells };
+};
+
+/** A built-in property has no digest, and is identified by its name. */
+const digestsOf = ({ properties }: SpecResults, scope: SavedScope) =>
+  properties.map(({ name, digest }) => scope.properties?.[name] ?? digest ?? name);
+
+/** Whether a later copy of the spec has a scope with the same settings and counts, and with all the properties of this one. */
+function isScopeRepeatedBy(results: SpecResults, scope: SavedScope, later: SpecResults): boolean {
+  const digests = digestsOf(results, scope);
+  return (
+    results.spec === later.spec &&
+    later.scopes.some(
+      (other) =>
+        isDeepStrictEqual(searchOf(results, scope), searchOf(later, other)) &&
+        digests.every((digest) => digestsOf(later, other).includes(digest)),
+    )
+  );
+}
+
+/** The scopes of an old spec that no later copy repeats, and in any case its smallest, so that its own code still runs. */
+export function scopesToSearch(
+  results: SpecResults,
+  later: readonly SpecResults[],
+): readonly SavedScope[] {
+  const smallest = minBy(results.scopes, ({ transitions, cells }) =>
+    cells === undefined ? transitions : Infinity,
+  );
+  return results.scopes.filter(
+    (scope) => scope === smallest || !later.some((copy) => isScopeRepeatedBy(results, scope, copy)),
   );
 }

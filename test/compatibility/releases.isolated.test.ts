@@ -1,7 +1,7 @@
 /** Runs each frozen project with the present checker. To run only one, pass its folder to `-t`. */
 import { readdirSync, readFileSync, writeFileSync } from 'node:fs';
 import { join } from 'node:path';
-import { afterAll, beforeAll, describe, expect, test, vi } from 'vitest';
+import { afterAll, beforeAll, describe, expect, type TestOptions, test, vi } from 'vitest';
 import { type TestPostgres, testPostgres } from '../e2e/servers/test-postgres.ts';
 import { endServers, missingPostgres, missingRedis, redisServer } from '../support/servers.ts';
 import { jsonIn, projectOf, runCheck, runScript } from './projects.ts';
@@ -34,8 +34,8 @@ function testResults(project: string, { isStrict, hasGuarantees, texts, rows }: 
   });
 }
 
-function testReplays(project: string, traces: readonly string[]) {
-  test.each(traces)('the saved trace %s replays', (trace) =>
+function testReplays(project: string, traces: readonly string[], options: TestOptions) {
+  test.each(traces)('the saved trace %s replays', options, (trace) =>
     expectOutput(project, `replay counterexamples/${trace}.json`, 0, 'confirmed'),
   );
 }
@@ -69,6 +69,8 @@ test('the table has every frozen project', () => {
   expect(Object.keys(RELEASES).sort()).toEqual(folders.map(({ name }) => name).sort());
 });
 
+const NEWEST = Object.keys(RELEASES).at(-1);
+
 describe.each(Object.entries(RELEASES))('%s', (name, release) => {
   const {
     all,
@@ -81,19 +83,22 @@ describe.each(Object.entries(RELEASES))('%s', (name, release) => {
     commands = [],
   } = release;
   const project = projectOf(name);
+  // For an older project, the gate runs only `--all`, which replays each saved trace that differs from today's.
+  const options = { tags: name === NEWEST ? [] : ['full'] };
 
   if (schedules === undefined) testResults(project, all);
   else
     describe.skipIf(missingPostgres ?? missingRedis)('with PostgreSQL and Redis', () => {
       startServers(project);
       testResults(project, all);
-      testReplays(project, schedules);
+      testReplays(project, schedules, options);
     });
 
-  testReplays(project, traces);
+  testReplays(project, traces, options);
 
   test.each(weakenings)(
     'the saved guarantees of %s expose a weaker check',
+    options,
     async (spec, from, to, subject) => {
       const copy = projectOf(name);
       const file = join(copy, `specs/${spec}.ts`);
@@ -108,6 +113,7 @@ describe.each(Object.entries(RELEASES))('%s', (name, release) => {
 
   test.each(Object.entries(disk))(
     'the search in %s resumes or restarts, and says so',
+    options,
     (folder, check) =>
       expectCheck(
         project,
@@ -117,13 +123,17 @@ describe.each(Object.entries(RELEASES))('%s', (name, release) => {
   );
 
   if (keep)
-    test('--keep accepts the saved file, and the larger searches have the same results', async () => {
-      await expectCheck(project, keep.check, '--for 2m --keep searches.json');
-      if (keep.searches) expect(keptIn(project)).toMatchObject(keep.searches);
-      else expect(keptIn(project)).toEqual(keptIn(join(FROZEN, name)));
-    });
+    test(
+      '--keep accepts the saved file, and the larger searches have the same results',
+      options,
+      async () => {
+        await expectCheck(project, keep.check, '--for 2m --keep searches.json');
+        if (keep.searches) expect(keptIn(project)).toMatchObject(keep.searches);
+        else expect(keptIn(project)).toEqual(keptIn(join(FROZEN, name)));
+      },
+    );
 
-  for (const check of checks) test(`check ${check[0]}`, () => expectCheck(project, check));
+  for (const check of checks) test(`check ${check[0]}`, options, () => expectCheck(project, check));
 
-  test.each(commands)('%s', (line, code, text) => expectOutput(project, line, code, text));
+  test.each(commands)('%s', options, (line, code, text) => expectOutput(project, line, code, text));
 });
