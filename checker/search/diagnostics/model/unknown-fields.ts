@@ -7,6 +7,7 @@ import { formatLocation } from '../../../language/findings/source-location.ts';
 import type { Configuration } from '../../../language/spec/configuration.ts';
 import { intendedName } from '../../../language/suggestions.ts';
 import { fieldInKey, isPlain } from '../../../language/values/canonical-key.ts';
+import { HIDDEN_FIELD } from '../../../language/values/json.ts';
 import { uniqueBy } from '../../../language/values/sort-by-key.ts';
 import { ownFieldCount } from '../../../language/values/value.ts';
 import type { UnknownField } from '../../../language/values/watch-fields.ts';
@@ -48,7 +49,7 @@ function evidenceFrom({ missing, found }: FieldReads, search: FinishedSearch): D
     if (field.misuse || findings.has(subject)) continue;
     const intended = intendedName(field.name, fieldsOf(field.owner));
     // Any other field may be an optional one, whose absence is exactly what a property asserts.
-    const hasFixedFields = of === 'state' || !mayHaveAnyField(field.owner);
+    const hasFixedFields = of === 'state' || !mayHaveAnyField(field.owner) || isCopy(field.owner);
     const isSuspect =
       intended !== undefined || (hasFixedFields && !field.isExistenceTest && !field.isWritten);
     if (!isSuspect || !read.isByUser()) continue;
@@ -76,6 +77,12 @@ function evidenceFrom({ missing, found }: FieldReads, search: FinishedSearch): D
 /** Whether an object is plain or made by `value`, so that its type may have optional fields. */
 const mayHaveAnyField = (owner: object): boolean =>
   isPlain(owner) || (isRecord(owner) && ownFieldCount(owner) === fieldsOf(owner).length);
+
+/** Whether an object is the data of an instance in async code, which names its class in the hidden field. */
+const isCopy = (owner: object): boolean => {
+  const className = isPlain(owner) && Reflect.get(owner, HIDDEN_FIELD);
+  return typeof className === 'string' && className !== '';
+};
 
 /** Whether the search saw the field in another value that could occur instead of this one, as in a union type. */
 function existsInSimilarValue({ name, owner: of }: UnknownField, hasKeyWith: KeySearch): boolean {
@@ -105,8 +112,9 @@ function unknownFieldFinding(
   const location = read.locate();
   if (isWritten) return misspeltWriteFinding(read.name, name, intended, location);
   const type = mayHaveAnyField(of) ? 'value' : isRecord(of) ? 'Record' : 'array or collection';
-  const advice =
-    isPlain(of) || isRecord(of)
+  const advice = isCopy(of)
+    ? "If it is a getter, the copy of a task's result lacks it, so read the fields or return plain data."
+    : isPlain(of) || isRecord(of)
       ? `If the field is optional, initialise it with ${name}: undefined.`
       : 'To read a member, write get(…) or [index]; an entry of a Map is [key, value].';
   return {
