@@ -4,8 +4,8 @@
  */
 
 import { UsageError } from '../../language/errors.ts';
-import { settingsToRepeat } from '../../language/spec/any-network.ts';
 import { configure } from '../../language/spec/configuration.ts';
+import { settingsToRepeat } from '../../language/spec/effective-settings.ts';
 import type { Spec } from '../../language/spec/spec.ts';
 import { traceFromJson } from '../../output/render/trace-json.ts';
 import { type ComparedFile, isDrawing } from '../../output/report/regression.ts';

@@ -1,7 +1,7 @@
 import { existsSync, readFileSync } from 'node:fs';
 import { UsageError } from '../../language/errors.ts';
-import { settingsToRepeat } from '../../language/spec/any-network.ts';
 import { configure } from '../../language/spec/configuration.ts';
+import { settingsToRepeat } from '../../language/spec/effective-settings.ts';
 import type { Spec } from '../../language/spec/spec.ts';
 import { traceFromJson } from '../../output/render/trace-json.ts';
 import { executionsOfTrace } from '../../search/trace/replay.ts';
