@@ -43,7 +43,7 @@ function orders({ db, cache, rows, io }: Setup): void {
 
   test('a reply overtakes that to another request of the server, for two preemptions', async () => {
     function server() {
-      let cached: unknown;
+      let cached: number | undefined;
       return {
         async read() {
           cached ??= (await rows('SELECT balance FROM accounts WHERE id = 1'))[0]?.['balance'];

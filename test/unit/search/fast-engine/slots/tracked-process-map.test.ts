@@ -31,6 +31,7 @@ function tracked(reads: number[] = []): Votes {
       name: 'votes',
       slot: 0,
       keys: [p, q, r],
+      order: [p, q, r],
       split: undefined,
       decoded: new globalThis.Map(),
       values,
