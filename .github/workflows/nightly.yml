@@ -8,18 +8,23 @@ permissions:
   contents: read
 jobs:
   nightly:
+    name: .ci/run ${{ matrix.part }}
     runs-on: ubuntu-latest
     timeout-minutes: 150
+    strategy:
+      fail-fast: false
+      matrix:
+        part: [full, nightly]
     steps:
       - uses: actions/checkout@v6
         # One test takes the catalogues of earlier versions from the history.
         with: { fetch-depth: 0 }
       - uses: actions/setup-node@v6
         with: { node-version: lts/*, cache: npm }
-      - run: .ci/run nightly
+      - run: .ci/run ${{ matrix.part }}
       - uses: actions/upload-artifact@v6
         if: ${{ !cancelled() }}
         with:
-          name: test-times-nightly
+          name: test-times-${{ matrix.part }}
           path: node_modules/.cache/test-times
           include-hidden-files: true

@@ -43,7 +43,7 @@ describe('two-phase commit has exactly the states that other checkers count', ()
     },
   );
 
-  test('in at most 24 bytes a state', async () => {
+  test('in at most 24 bytes a state', { tags: ['full'] }, async () => {
     // In smaller searches, the room for keys that fall unevenly weighs more.
     const result = await checkConfiguration(
       configure(twoPhaseCommitSpec, { set: { managers: 8 } }),

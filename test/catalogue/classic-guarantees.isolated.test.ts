@@ -77,10 +77,14 @@ describe.each<{ spec: Spec; scope: string; bugs: Record<string, string> }>([
     expect(Object.keys(bugs)).toEqual(Object.values(spec.labels));
   });
 
-  test.each(Object.entries(bugs))('%s fails with %s', async (label, variant) => {
-    expect(configure(spec, { scope, variant }).parameters).toEqual(parameters);
-    expect(await violations(spec, label, { scope, variant })).toEqual([label]);
-  });
+  test.each(Object.entries(bugs))(
+    '%s fails with %s',
+    { tags: ['full'] },
+    async (label, variant) => {
+      expect(configure(spec, { scope, variant }).parameters).toEqual(parameters);
+      expect(await violations(spec, label, { scope, variant })).toEqual([label]);
+    },
+  );
 });
 
 test('mutual exclusion fails if every client gets the lock and the same token', async () => {

@@ -142,7 +142,7 @@ describe.each(ASSUMED)('$spec.name', ({ spec, set, terms }) => {
     expect(await statuses(live)).toEqual(live.map(() => 'holds'));
   });
 
-  test.each(terms)('needs the fairness of %s', async (term) => {
+  test.each(terms)('needs the fairness of %s', { tags: ['full'] }, async (term) => {
     expect(await statuses(live.map((one) => without(one, term)))).toContain('violated');
   });
 });

@@ -22,11 +22,15 @@ const SMALL: readonly { readonly spec: Spec; readonly set: Settings }[] = [
   { spec: capRegisterSpec, set: { mode: 'CA', requests: 1, partition: 1 } },
 ];
 
-test.each(SMALL)('$spec.name: search and reference explorer agree, with $set', ({ spec, set }) => {
-  const configuration = configure(spec, { set });
-  const properties = configuration.properties.filter(({ kind }) => !isLiveness(kind));
-  return expectAgreementOf({ ...configuration, properties });
-});
+test.each(SMALL)(
+  '$spec.name: search and reference explorer agree, with $set',
+  { tags: ['full'] },
+  ({ spec, set }) => {
+    const configuration = configure(spec, { set });
+    const properties = configuration.properties.filter(({ kind }) => !isLiveness(kind));
+    return expectAgreementOf({ ...configuration, properties });
+  },
+);
 
 /** The status of mutual exclusion, with one request each and only the given faults. */
 async function excludes(set: Settings): Promise<string | undefined> {

@@ -15,7 +15,7 @@ import { raftProgressSpec } from '../../specs/raft-progress.ts';
 import { expectAgreement, searching } from '../oracles/reference/agreement.ts';
 import { exploreShifted } from '../oracles/reference/explorer.ts';
 
-test('with rising terms, votes can be split for ever', async () => {
+test('with rising terms, votes can be split for ever', { tags: ['full'] }, async () => {
   const result = await checkConfiguration(
     configure(raftProgressSpec, { variant: 'split-votes' }),
     searching('bfs'),
@@ -76,7 +76,7 @@ describe('Raft has the same verdicts with rising and with bounded terms', () => 
   });
   const all = searching('bfs', { keepGoing: true });
 
-  test.each([undefined, 'vote-not-durable'])('variant %s', async (variant) => {
+  test.each([undefined, 'vote-not-durable'])('variant %s', { tags: ['full'] }, async (variant) => {
     const [modulo, absolute] = await Promise.all(
       [true, false].map((rising) =>
         checkConfiguration(

@@ -1,3 +1,4 @@
+// @module-tag full
 /** The tests of frozen projects that do not fit the table in releases.ts. */
 import { readFileSync, writeFileSync } from 'node:fs';
 import { join } from 'node:path';

@@ -70,12 +70,16 @@ const node = mutableRole({
 test.each([
   ['in workers', ['--workers', '2'], 16 + 64],
   ['on disk', ['--scope', 'crashing', '--disk', 'states'], 64],
-])('classes survive a fresh copy of the program, %s', async (_, options, states) => {
-  const { code, out, err } = await checked(CACHING, '--format', 'json', ...options);
-  expect(code, err).toBe(0);
-  expect(JSON.parse(out)).toMatchObject({ outcome: 'holds', states });
-  expect(out).toContain('hidden-state');
-});
+])(
+  'classes survive a fresh copy of the program, %s',
+  { tags: ['full'] },
+  async (_, options, states) => {
+    const { code, out, err } = await checked(CACHING, '--format', 'json', ...options);
+    expect(code, err).toBe(0);
+    expect(JSON.parse(out)).toMatchObject({ outcome: 'holds', states });
+    expect(out).toContain('hidden-state');
+  },
+);
 
 test('a handle to WebAssembly memory is rejected in a few lines, with the advice to replay', async () => {
   const { code, err } =

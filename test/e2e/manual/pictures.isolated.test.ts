@@ -39,7 +39,7 @@ const DEBUGGER = `data:text/javascript,
   session.on('Debugger.paused', ({ params: { callFrames: [{ callFrameId }] } }) =>
     session.post('Debugger.evaluateOnCallFrame', { callFrameId, expression: 'console.log(JSON.stringify(me))' }));`;
 
-test('a debugger stops in the handler of step 5', () => {
+test('a debugger stops in the handler of step 5', { tags: ['full'] }, () => {
   const args = ['--import', 'tsx', '--import', DEBUGGER, 'debug.ts'];
   const out = execFileSync(process.execPath, args, { cwd: project, encoding: 'utf8' });
   expect([...new Set(out.trim().split('\n'))]).toEqual(['{"charges":1,"seen":false}', 'VIOLATED']);

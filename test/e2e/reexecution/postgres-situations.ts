@@ -28,6 +28,7 @@ export function deadlocks({ db, rows, transaction, pool }: Setup): void {
   const end = ({ ann, bob }: View) => ann.at === 'done' && bob.at === 'done';
   violates(END, 'opposite transfers', { world, runs, end }, 'waits for', 'victim of a deadlock');
   holds('each of two can be the victim', {
+    tags: ['full'],
     world,
     runs,
     properties: [total, ...victims('ann', 'bob')],
@@ -90,6 +91,7 @@ export function locks({ db, rows, transaction }: Setup): void {
       if (name === 'ann') throw new Error('ann changes her mind');
     });
   holds('three want one key', {
+    tags: ['full'],
     world,
     runs: each('ann bob cem', insert),
     end: oneEvent,
@@ -165,5 +167,5 @@ export function notifications({ db, database, transaction }: Setup): void {
     end: ({ ann }: View) => ann.result === true,
   });
   violates(END, 'looking before listening', situation(false));
-  holds('listening before looking', situation(true));
+  holds('listening before looking', { ...situation(true), tags: ['full'] });
 }

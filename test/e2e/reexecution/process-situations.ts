@@ -161,6 +161,7 @@ export function crashes({ db, transaction }: Setup): void {
     'restarts',
   );
   holds('a crash with an idempotency key', {
+    tags: ['full'],
     world,
     runs: each(
       'ann bob',
@@ -188,6 +189,7 @@ export function lostResponses({ db, rows, transaction, newPool }: Setup): void {
       if (first) await query('UPDATE accounts SET balance = balance - 10 WHERE id = 1');
     });
   holds('loss and duplication with an idempotency key', {
+    tags: ['full'],
     world,
     runs: retried(withKey),
     end: added(-10),

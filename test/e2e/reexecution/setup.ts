@@ -116,6 +116,8 @@ export interface Situation {
   readonly properties?: readonly ViewProperty[];
   /** By default, there are no faults and no preemption bound. */
   readonly set?: Readonly<Record<string, number>>;
+  /** The tags of a situation that holds, whose complete search may be too expensive for the gate. */
+  readonly tags?: 'full'[];
 }
 
 /** The name of the property that `end` stands for. */
@@ -131,8 +133,8 @@ export function checkSituation({ world, runs, end = () => true, properties = [],
   });
 }
 
-export function holds(name: string, situation: Situation): void {
-  test(`holds: ${name}`, async () => {
+export function holds(name: string, { tags = [], ...situation }: Situation): void {
+  test(`holds: ${name}`, { tags }, async () => {
     const { outcome, unreached, counterexample, properties } = await checkSituation(situation);
     expect(counterexample?.text).toBeUndefined();
     expect({ outcome, unreached }).toEqual({ outcome: 'holds', unreached: [] });

@@ -82,11 +82,16 @@ describe.skipIf(missingPostgres)('PostgreSQL', { timeout: 900_000 }, () => {
   beforeAll(startServer, 60_000);
   afterAll(stopServer, 60_000);
 
-  test.each(LEVELS)('the example of the page at %s', (level, strongest) =>
-    expectStrongest(level, strongest, 1),
-  );
+  for (const [index, [level, strongest]] of LEVELS.entries())
+    test(`the example of the page at ${level}`, { tags: index === 0 ? [] : ['full'] }, () =>
+      expectStrongest(level, strongest, 1),
+    );
 
-  test('the example of the page while the server stops and starts again', restartWhileRunning);
+  test(
+    'the example of the page while the server stops and starts again',
+    { tags: ['full'] },
+    restartWhileRunning,
+  );
 
   test(
     'the transaction function of the page saves all or throws, and tries again only after a conflict',

@@ -56,7 +56,7 @@ describe('a function of a model that never returns', PATIENT, () => {
     },
   );
 
-  test('is also named while the specs are loaded: 3', async () => {
+  test('is also named while the specs are loaded: 3', { tags: ['full'] }, async () => {
     const endless = counting('loading', { loading: 'for (;;);' });
     const { code, err } = await started(['counter', '--max-seconds', '1'], endless);
     expect(code).toBe(3);
@@ -123,7 +123,10 @@ test('a folder that cannot be written does not change the verdict: 1', async () 
   expect(out).toContain('not written  counterexamples/two-phase-commit/');
 });
 
-test('--all prints each result as soon as it is known', { timeout: 60_000 }, async () => {
+test('--all prints each result as soon as it is known', {
+  tags: ['full'],
+  timeout: 60_000,
+}, async () => {
   const program = programOf(
     `import { behaviour, invariant, spec, system } from '${resolve('checker/index.ts')}';
     import { runHere } from '${resolve('checker/commands/cli/node.ts')}';

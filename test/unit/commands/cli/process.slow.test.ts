@@ -33,7 +33,7 @@ test.each([
   expect(err.trimEnd().split('\n')).toHaveLength(1);
 });
 
-test('a limit: 3, one JSON object, the same counts every time', async () => {
+test('a limit: 3, one JSON object, the same counts every time', { tags: ['full'] }, async () => {
   const args = ['raft', '--max-states', '1000', '--format', 'json'];
   const [first, second] = [await started(args), await started(args)];
   expect([first.code, second.code]).toEqual([3, 3]);
@@ -45,7 +45,10 @@ test('a limit: 3, one JSON object, the same counts every time', async () => {
   expect(counts(second)).toEqual(counts(first));
 });
 
-test('too little memory for the process: 3, with a report', { timeout: 120_000 }, async () => {
+test('too little memory for the process: 3, with a report', {
+  tags: ['full'],
+  timeout: 120_000,
+}, async () => {
   const { code, out } = await started(['raft', '--memory', '170']);
   expect(code).toBe(3);
   expect(out).toContain('INCONCLUSIVE  raft');

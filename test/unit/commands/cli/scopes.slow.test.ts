@@ -153,7 +153,7 @@ test('--mutate reports searches that reach the time limit as undecided', async (
   expect(out).toContain('0 of 5 mutations break a property; 1 is not tested; 4 are');
 });
 
-test('--mutate --for finds the scope that is missing', async () => {
+test('--mutate --for finds the scope that is missing', { tags: ['full'] }, async () => {
   const { code, out } = await checked('tickets --mutate --for 10m');
   expect(code).toBe(1);
   expect(out.slice(out.indexOf('Beyond'), out.indexOf('If a mutation'))).toMatchInlineSnapshot(`

@@ -34,7 +34,9 @@ describe.skipIf(missingRedis)('a queue', { timeout: 120_000 }, () => {
     expect(err.trimEnd().split('\n')).toHaveLength(1);
   });
 
-  test('Ctrl-C removes the searches of a command from the queue: 130', async () => {
+  test('Ctrl-C removes the searches of a command from the queue: 130', {
+    tags: ['full'],
+  }, async () => {
     const command = begun([SPECS, '--all', '--queue', redis.url]);
     await until(async () => (await jobsIn(redis.url)).waiting > 1);
     command.kill('SIGINT');
@@ -44,7 +46,9 @@ describe.skipIf(missingRedis)('a queue', { timeout: 120_000 }, () => {
     expect(redis.command('HGET', '{holds}:holds:meta', 'opts.maxLenEvents')).toContain('500');
   });
 
-  test('an interrupted worker returns its search to the queue at once', async () => {
+  test('an interrupted worker returns its search to the queue at once', {
+    tags: ['full'],
+  }, async () => {
     const one = await worker(redis.url);
     const command = begun(['test/unit/commands/queue/slow.ts', '--queue', redis.url]);
     await until(async () => (await jobsIn(redis.url)).begun.length === 1);

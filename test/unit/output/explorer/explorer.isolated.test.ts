@@ -34,14 +34,18 @@ describe.skipIf(chromiumPath === undefined)('in a browser', { timeout: 120_000 }
     await readWithoutScripts(browser, `file://${file}`);
   });
 
-  test('a violation opens with all five lanes legible, and the next steps out of the way', async () => {
+  test('a violation opens with all five lanes legible, and the next steps out of the way', {
+    tags: ['full'],
+  }, async () => {
     const spec = 'test/unit/search/trace/ledger-fencing.ts';
     const { page, faults } = await reportOn(browser, spec, '--variant', 'reads-do-not-fence');
     await readLedger(page);
     expect(faults).toEqual([]);
   });
 
-  test('a broken rule has the names of its parameters, as in the report', async () => {
+  test('a broken rule has the names of its parameters, as in the report', {
+    tags: ['full'],
+  }, async () => {
     const { page, faults } = await reportOn(
       browser,
       'specs/fencing.ts',

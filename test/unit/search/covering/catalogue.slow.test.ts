@@ -45,7 +45,9 @@ test.each([
   expect(result.properties.filter(({ status }) => status === 'violated')).toEqual([]);
 });
 
-test('without a history, the proof gives up on Raft, having added less than a fifth to the calls of the model', async () => {
+test('without a history, the proof gives up on Raft, having added less than a fifth to the calls of the model', {
+  tags: ['full'],
+}, async () => {
   const callsWith = async (cellSize: number) => {
     setCellSize(cellSize);
     const result = await checkConfiguration(

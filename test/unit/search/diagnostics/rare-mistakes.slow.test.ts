@@ -216,7 +216,7 @@ async function warningsAfterPass(subject: Spec) {
   return warningsOf(result).map(({ code }) => code);
 }
 
-function testEachMistake(specWith: (slip: Slip) => Spec) {
+describe.each(Object.entries(MODELS))('in a %s', (kind, specWith) => {
   test.each(ERRORS)('%s is an error', async (_, slip, message) => {
     await expect(check(specWith(slip))).rejects.toThrow(message);
   });
@@ -225,14 +225,12 @@ function testEachMistake(specWith: (slip: Slip) => Spec) {
     expect(await warningsAfterPass(specWith(slip))).toEqual([code]);
   });
 
-  test.each(HARMLESS)('%s still passes', async (_, slip, codes) => {
+  // The searches of the protocol take three times as long.
+  const tags = kind === 'protocol' ? ['full'] : [];
+  test.each(HARMLESS)('%s still passes', { tags }, async (_, slip, codes) => {
     expect(await warningsAfterPass(specWith(slip))).toEqual(codes);
   });
-}
-
-describe('in a state machine', () => testEachMistake(MODELS['state machine']));
-// These searches take three times as long.
-describe('in a protocol', { tags: ['full'] }, () => testEachMistake(MODELS.protocol));
+});
 
 const totalOf = new Function('message', 'return message.total;');
 const PING: Ping = { kind: 'ping', number: 1 };

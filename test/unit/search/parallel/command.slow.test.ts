@@ -92,7 +92,7 @@ test('the report says that a scope with liveness ran on one thread', async () =>
 test.each([
   ['--max-seconds 2', 'time'],
   ['--memory 300', 'memory'],
-])('%s ends the search with a report', async (limit, stopped) => {
+])('%s ends the search with a report', { tags: ['full'] }, async (limit, stopped) => {
   expect(await reportOf(`cube --set size=90000 ${limit}`)).toMatchObject({
     code: 3,
     stopped,
@@ -106,7 +106,9 @@ test('Ctrl-C ends the search with a report', async () => {
   expect(report.depth).toBeGreaterThanOrEqual(50);
 });
 
-test('an endless function in a further thread is named, and Ctrl-C ends it', async () => {
+test('an endless function in a further thread is named, and Ctrl-C ends it', {
+  tags: ['full'],
+}, async () => {
   const { code, err } = await check('endless', {}, interruptAt(/has not returned/));
   expect(code).toBe(130);
   expect(err).toContain('endless: action "meet" did not return.');
@@ -129,6 +131,7 @@ test.each([
 // This limit counts pages that are writable but untouched, as the commit limit of Windows does.
 test.runIf(process.platform === 'linux')(
   'four threads fit into 3 GB of writable memory',
+  { tags: ['full'] },
   async () => {
     const command = [process.execPath, resolve('checker/commands/cli/holds.mjs'), 'check', 'cube'];
     const options = '--strategy parallel --workers 4 --set size=20 --format json'.split(' ');

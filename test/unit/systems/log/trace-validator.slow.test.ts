@@ -168,7 +168,7 @@ test('every log that the model generates matches, in any order of the hosts', ()
   );
 });
 
-test("etcd's raft generates logs that match its mapping", () => {
+test("etcd's raft generates logs that match its mapping", { tags: ['full'] }, () => {
   for (const seed of [1, 2, 3]) {
     const log = [...writeLog(etcdRaftLog, 500, seed)];
     const { matched, mismatches } = validateLog(etcdRaftLog, log).result;

@@ -28,7 +28,9 @@ test('the sync protocol is violated in 5 steps, and its fix holds', async () => 
   });
 });
 
-test('Raft as a class has the states of the pure one, with symmetry and crashes', async () => {
+test('Raft as a class has the states of the pure one, with symmetry and crashes', {
+  tags: ['full'],
+}, async () => {
   const options = { scope: 'each fault once', set: { maxTerm: 1, loss: 0, duplication: 0 } };
   const { states } = await check(pureRaft, options);
   expect(await check(mutableRaft, options)).toMatchObject({ outcome: 'holds', states });

@@ -97,10 +97,14 @@ describe('a complete search agrees with the reference engine', () => {
     onRaft({ servers: 2, maxTerm: 1, maxLog: 1, ...settings }),
   );
 
-  test.runIf(isLong)('on Raft with three servers, or with half for a majority', async () => {
-    await onRaft({ maxTerm: 1, maxLog: 1, loss: 0, duplication: 0, crash: 0 });
-    await onRaft({ servers: 2, inFlight: 2 }, 'wrong-majority');
-  });
+  test.runIf(isLong)(
+    'on Raft with three servers, or with half for a majority',
+    { tags: ['full'] },
+    async () => {
+      await onRaft({ maxTerm: 1, maxLog: 1, loss: 0, duplication: 0, crash: 0 });
+      await onRaft({ servers: 2, inFlight: 2 }, 'wrong-majority');
+    },
+  );
 });
 
 test('the depth counts only transitions to new states, also if another transition decides a property', async () => {

@@ -1,3 +1,4 @@
+// @module-tag full
 import { expect, test } from 'vitest';
 import { configure } from '../../../../../checker/language/spec/configuration.ts';
 import { checkConfiguration } from '../../../../../checker/search/check.ts';
