@@ -257,6 +257,8 @@ class Watched implements ProxyHandler<object> {
     if (!Object.isExtensible(target)) return Reflect.getOwnPropertyDescriptor(target, name);
     const field = Reflect.getOwnPropertyDescriptor(this.value, name);
     if (field === undefined) return undefined;
+    // A getter runs only when it is read, because it may throw, as `now` does in a role without a clock.
+    if (field.get) return { ...field, get: () => this.get(target, name), configurable: true };
     const value = this.#isImmutable
       ? this.get(target, name)
       : this.#watcher.watch(Reflect.get(this.value, name));
