@@ -23,10 +23,12 @@ const RESTRICTED_APIS: readonly {
       `\\bprocess\\.(${PROCESS_MEMBERS.join('|')})\\b|\\bconsole\\.|from 'node:(?!v8|util)`,
     ),
     by: [
-      // It prints a warning.
+      // These print warnings.
       'checker/systems/service/unchecked-faults.ts',
+      'checker/systems/driving/drive.ts',
       'checker/commands/library/matchers.ts',
       'checker/commands/cli/node.ts',
+      'checker/commands/cli/npm-options.ts',
       'checker/commands/io/node-io.ts',
       'checker/commands/io/drafts.ts',
       'checker/commands/io/files.ts',
@@ -133,6 +135,11 @@ const RESTRICTED_APIS: readonly {
       'checker/commands/queue/worker.ts',
       'checker/commands/queue/submit.ts',
       'checker/commands/queue/probe-server.ts',
+      // These compare the dates in logs and histories.
+      'checker/language/linearizability/contents.ts',
+      'checker/language/values/native-types.ts',
+      'checker/systems/histories/normalize-responses.ts',
+      'checker/systems/log/value-matcher.ts',
       'checker/commands/io/version.ts',
       // The names of lists in a database differ between runs.
       'checker/systems/transactions/transactions.ts',

@@ -22,7 +22,7 @@ const finding = (code: Finding['code']): Finding => ({
 const [IMPURE, UNUSED, UNKNOWN] = [
   finding('hidden-state'),
   finding('unused-step'),
-  finding('unknown-field'),
+  finding('unknown-message-field'),
 ];
 
 const NOTHING = { complete: true, actions: [], limits: [] };
