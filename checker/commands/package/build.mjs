@@ -12,6 +12,7 @@ import {
 } from 'node:fs';
 import { builtinModules } from 'node:module';
 import { dirname, join, posix, relative } from 'node:path';
+import { gzipSync } from 'node:zlib';
 import { tokenizer } from 'acorn';
 import { build, buildSync } from 'esbuild';
 import { exampleTraces } from './example-traces.mjs';
@@ -186,7 +187,11 @@ for (const folder of ['models', 'specs'])
       writeExample(join(folder, name), readFileSync(join(folder, name), 'utf8'));
 for (const name of readdirSync(RECIPES))
   writeExample(join('specs', name), readFileSync(join(RECIPES, name), 'utf8'));
-for (const path of exampleTraces()) cpSync(path, join(EXAMPLES, path));
+// Only `init` reads these traces, and they would take half a megabyte in every installation.
+for (const path of exampleTraces()) {
+  mkdirSync(dirname(join(EXAMPLES, path)), { recursive: true });
+  writeFileSync(join(EXAMPLES, `${path}.gz`), gzipSync(readFileSync(path)));
+}
 
 /**
  * Writes a model or a spec as a user of the package has it: every TypeScript project accepts imports of `.js`, and the numbered `section`

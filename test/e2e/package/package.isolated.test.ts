@@ -81,6 +81,8 @@ test('a classic comes with the traces of its variants', () => {
   done(FIRST, 'npx holds init --example fencing');
   const expected = Object.keys(fencingSpec.variants).map((name) => `${name}.json`);
   expect(readdirSync(join(FIRST, 'counterexamples/fencing')).sort()).toEqual(expected.sort());
+  for (const path of expected.map((name) => `counterexamples/fencing/${name}`))
+    expect(readFileSync(join(FIRST, path), 'utf8')).toBe(readFileSync(path, 'utf8'));
 });
 
 test('with NODE_ENV=production, a clone still installs the packages that it needs', () => {

@@ -4,6 +4,7 @@
 import { existsSync, readFileSync } from 'node:fs';
 import { join, posix } from 'node:path';
 import { fileURLToPath } from 'node:url';
+import { gunzipSync } from 'node:zlib';
 import { manifest as holdsManifest } from '../../../loading/manifest.mjs';
 import { writeAll } from '../write-all.mjs';
 import {
@@ -105,8 +106,10 @@ function readTraces(source, root) {
   // A trace names its spec's file if that is outside specs/.
   const module = root === '.' ? '' : `\n  "module": "${root}/${source}",`;
   return namesIn(join(EXAMPLES, folder)).map((name) => [
-    `${folder}/${name}`,
-    readFileSync(join(EXAMPLES, folder, name), 'utf8').replace(/"spec": .*/, `$&${module}`),
+    `${folder}/${name.replace(/\.gz$/, '')}`,
+    gunzipSync(readFileSync(join(EXAMPLES, folder, name)))
+      .toString()
+      .replace(/"spec": .*/, `$&${module}`),
   ]);
 }
 

@@ -9,6 +9,7 @@ import {
   writeFileSync,
 } from 'node:fs';
 import { dirname, join, resolve } from 'node:path';
+import { gzipSync } from 'node:zlib';
 import { expect, test } from 'vitest';
 import { ended, folder, offlineEnv } from '../cli/started.ts';
 
@@ -27,7 +28,7 @@ write(join(installed, 'dist/examples'), EXAMPLES);
 const TRACE = 'counterexamples/raft/wrong-majority.json';
 write(join(installed, 'dist/examples'), {
   'specs/raft.ts': 'export const raft = spec(1);\n',
-  [TRACE]: readFileSync(TRACE),
+  [`${TRACE}.gz`]: gzipSync(readFileSync(TRACE)),
 });
 
 function write(place: string, files: Readonly<Record<string, string | Buffer>>): void {
