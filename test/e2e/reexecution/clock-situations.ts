@@ -31,8 +31,8 @@ export function dates({ db, rows }: Setup): void {
     let expires: number | undefined;
     let executions = 0;
     async function ann(): Promise<void> {
-      // The cache is renewed until the search has seen it warm.
-      if (++executions <= 2) expires = Date.now() + 1;
+      // The cache is renewed in both executions of the warm-up, and until the search has seen it warm.
+      if (++executions <= 3) expires = Date.now() + 1;
       if (Date.now() >= Number(expires)) await rows('SELECT 1');
       await rows('SELECT id FROM jobs');
       stall(2);
