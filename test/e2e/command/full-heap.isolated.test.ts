@@ -32,28 +32,26 @@ test('a search whose heap is full ends with a report', { timeout: 240_000 }, asy
   expect(out).not.toContain(' holds');
 });
 
-test(
-  'a heap that fills too fast for a report still has its limit named',
-  { tags: ['full'] },
-  async () => {
-    const pages = programOf(
-      `import { runHere } from '${resolve('checker/commands/cli/node.ts')}';
+test('a heap that fills too fast for a report still has its limit named', {
+  tags: ['full'],
+  timeout: 240_000,
+}, async () => {
+  const pages = programOf(
+    `import { runHere } from '${resolve('checker/commands/cli/node.ts')}';
     import { behaviour, invariant, spec, system } from '${resolve('checker/index.ts')}';
     const write = ({ pages, at }) => [1, 2].map((one) => ({ pages: pages.with(at, one), at: at + 1 }));
     const define = () => behaviour({ pages: Array(1000).fill(0), at: 0 }, { write });
     const properties = [invariant('in range', ({ at }) => at <= 1000)];
     void runHere('check', [spec(system({ name: 'pages', define }), { about: 'many pages', properties })]);`,
-      'pages',
-    );
-    const env = { NODE_OPTIONS: '--max-old-space-size=96' };
-    const { code, out, err } = await started(
-      ['pages', '--workers', '1', '--strategy', 'bfs'],
-      pages,
-      env,
-    );
-    expect(code).toBe(3);
-    expect(out + err).toMatch(/\b96\sMB/);
-    expect(out + err).toContain('NODE_OPTIONS=--max-old-space-size=192');
-  },
-  240_000,
-);
+    'pages',
+  );
+  const env = { NODE_OPTIONS: '--max-old-space-size=96' };
+  const { code, out, err } = await started(
+    ['pages', '--workers', '1', '--strategy', 'bfs'],
+    pages,
+    env,
+  );
+  expect(code).toBe(3);
+  expect(out + err).toMatch(/\b96\sMB/);
+  expect(out + err).toContain('NODE_OPTIONS=--max-old-space-size=192');
+});
