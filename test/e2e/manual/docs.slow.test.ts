@@ -120,7 +120,7 @@ describe.each(followed)('$page', ({ files, commands }) => {
   test('speaks of specs, variants and scopes that exist', async () => {
     const specs = [...allSpecs, ...(await specsOf(files))];
     const unknown = commands.filter(({ line }) => {
-      const [, , , name = '', option, value = ''] = wordsOf(line);
+      const [, , , name = '', option, value = ''] = wordsOf(line.replace(/.* && /, ''));
       if (!/ check [a-z]/.test(line)) return false;
       const spec = specs.find((one) => one.name === name);
       const choices = { '--variant': spec?.variants, '--scope': spec?.scopes }[option ?? ''];

@@ -120,7 +120,9 @@ function commandsOf(text: string): readonly Command[] {
   const inBlocks = commands.filter(({ isInProse }) => !isInProse).map(({ line }) => line);
   return commands
     .filter(({ line, isInProse }) => !(isInProse && inBlocks.includes(line)))
-    .map((command) => ({ ...command, line: concrete(command.line) }))
+    .flatMap((command) =>
+      command.line.split(' && ').map((line) => ({ ...command, line: concrete(line) })),
+    )
     .filter(({ line }) => !SET_UP.includes(line));
 }
 

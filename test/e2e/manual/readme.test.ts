@@ -17,6 +17,9 @@ function resultsOf({ name }: Spec) {
   return found;
 }
 
+const rowOf = ({ name }: Spec): string =>
+  readme.split('\n').find((line) => line.includes(`(specs/${name}.ts)`)) ?? '';
+
 test('the report on Raft has the figures and properties of a real check', () => {
   const { properties, variants } = resultsOf(raftSpec);
   const holding = properties.filter(({ status }) => status === 'holds');
@@ -32,14 +35,40 @@ test('the report on Raft has the figures and properties of a real check', () => 
 test.each([raftSpec, paxosSpec, twoPhaseCommitSpec, fencingSpec])(
   'the counterexample of $name in the table violates the guarantee beside it',
   (spec) => {
-    const row = readme.split('\n').find((line) => line.includes(`(specs/${spec.name}.ts)`));
+    const row = rowOf(spec);
     const variant = resultsOf(spec).variants.find(({ name }) =>
-      row?.includes(`[${name}](counterexamples/${spec.name}/${name}.svg)`),
+      row.includes(`[${name}](counterexamples/${spec.name}/${name}.svg)`),
     );
     assert(variant, 'the row links to no variant');
     expect(row).toContain(`${spec.labels[variant.violates]}: ${variant.violates} |`);
   },
 );
+
+test.each([
+  {
+    spec: raftSpec,
+    nouns: { servers: 'servers', maxTerm: 'terms', maxLog: 'entries', commands: 'command' },
+  },
+  // Each proposer has a value of its own.
+  { spec: paxosSpec, nouns: { acceptors: 'acceptors', maxBallot: 'ballots', proposers: 'values' } },
+  { spec: twoPhaseCommitSpec, nouns: { participants: 'participants' } },
+  { spec: fencingSpec, nouns: { clients: 'clients', requests: 'requests each', grants: 'grants' } },
+])('the table has the size at which $spec.name holds under any network', ({ spec, nouns }) => {
+  const scope = resultsOf(spec).scopes.find(({ name }) => name === 'any network');
+  assert(scope, 'the spec has no scope with any network');
+  const { parameters, skipped = [] } = scope;
+  expect(parameters).toMatchObject({ network: 'any', crash: 'unlimited', restart: 'unlimited' });
+  const size = Object.entries(nouns).map(([name, noun]) => `${parameters[name]} ${noun}`);
+  expect(rowOf(spec)).toContain(`| ${size.join(', ')} |`);
+  expect(skipped.filter((name) => rowOf(spec).includes(name))).toEqual([]);
+});
+
+test('the comparison with TLC has the figures of the page on performance', () => {
+  const page = readFileSync('docs/explanations/performance.md', 'utf8');
+  const [, median, range] = /median ratio .* is (\S+), and the range is (.*)\.$/m.exec(page) ?? [];
+  expect(readme).toContain(`${range} times as fast as TLC`);
+  expect(readme).toContain(`with a median of ${median}.`);
+});
 
 test('the count of states beside a command is that of its scope', () => {
   const [, name, count] = /--scope '(.*)' +# breadth-first: (\S+) states/.exec(readme) ?? [];
