@@ -152,7 +152,10 @@ test.each([
   expect(broken.map(([link]) => link)).toEqual([]);
 });
 
-test('the examples are well typed with the settings of init', { timeout: 120_000 }, async () => {
+test('the examples are well typed with the settings of init', {
+  tags: ['full'],
+  timeout: 120_000,
+}, async () => {
   const { TSCONFIG } = await import(resolve('checker/commands/init/project/example.mjs'));
   // The manual tells those who use the globals of Node.js to add its types.
   const compilerOptions = { ...JSON.parse(TSCONFIG).compilerOptions, types: ['node'] };

@@ -20,7 +20,7 @@ test.each([
   );
 });
 
-test('the README shows the graph that its command draws', async () => {
+test('the README shows the graph that its command draws', { tags: ['full'] }, async () => {
   const [, trace = ''] = /replay -- (\S+) --output dot=/.exec(pages.get('README.md') ?? '') ?? [];
   const file = join(project, 'readme.svg');
   expect(await started([trace, '--output', `dot=${file}`], 'replay')).toMatchObject({ code: 0 });
