@@ -125,7 +125,10 @@ test.each([
     '--set cannot be combined with --all, which always uses the settings declared in the spec.',
   ],
   ['check rom --all', 'There is no spec named "rom". Did you mean room?'],
-  ['explore', "Missing required argument 'name'."],
+  [
+    'explore',
+    'Name a spec or a saved trace: npm run explore NAME, or npm run explore counterexamples/NAME/TRACE.json. To list the specs, run npm run check.',
+  ],
   [
     'explore room --port http',
     '--port http is invalid: expected an integer of at least 1024. Try --port 1024.',
