@@ -86,7 +86,7 @@ export async function checkSpec(
     hasDeclaredSettings: configurations.every((scope) => scope.hasDeclaredSettings),
     uncheckedProperties: configurations[0]!.unchecked?.map(({ name }) => name),
     omittedScopes: configurations[0]!.omittedScopes,
-    // A time budget goes on to search those scopes.
+    // With `--for`, the unstarted scopes are searched later.
     unstartedScopes: hasTimeBudget ? [] : unstartedScopes(configurations, results),
     limits,
     declaredLimit,
