@@ -18,15 +18,17 @@ import { decodeProcess } from '../../trace/process-json.ts';
 import type { FinishedSearch } from '../detector.ts';
 
 /**
- * Each finding rests on an execution within the bounds. A process that may restart at all can do so at the very start, unless a bound forbids it.
- * The sampled executions may have later restarts.
+ * Without `recover`, every restart loses the same timers, so one at the very start shows them. A bound may only delay restarts, so the bounds
+ * are ignored if the search has seen any.
  */
-export function findLostTimers({ configuration, sample }: FinishedSearch): readonly Finding[] {
+export function findLostTimers({ configuration, actions }: FinishedSearch): readonly Finding[] {
   if (configuration.environment.budget.restart === 0) return [];
+  const hasRestarted = actions.some(({ name, taken }) => name === 'restart' && taken > 0);
+  const scope = hasRestarted ? { ...configuration, bounds: [] } : configuration;
   const findings = configuration.model.processes
     .filter(({ role }) => role.timers && !(definitionOf(role) ?? role).recover)
     .flatMap((process) => {
-      const executions = [...immediateRestarts(configuration, process), ...sample().executions];
+      const executions = immediateRestarts(scope, process);
       const lost = new Set(executions.flatMap((execution) => timersLostIn(execution, process)));
       return lost.size === 0 ? [] : timersNotRestarted(process, [...lost].sort());
     });
