@@ -8,7 +8,7 @@ import { describeValue } from '../errors.ts';
 import { lacksReturn } from '../validators.ts';
 import { isPlain } from './canonical-key.ts';
 import { ProcessId } from './process-id.ts';
-import { watchedRun } from './watched-run.ts';
+import { guess, watchedRun } from './watched-run.ts';
 
 /** Methods that people forget to call: `!votes.isEmpty` is always false. */
 export const MUST_BE_CALLED: ReadonlySet<string> = new Set(['isEmpty', 'first', 'last', 'count']);
@@ -21,29 +21,53 @@ const KEY_LOOKUPS = /^(get|has|delete|remove)$/;
 /** Methods that use the results of a callback. */
 const CALLBACK_METHODS = /^(some|every|filter\w*|find\w*|count|sortBy|groupBy|minBy|maxBy)$/;
 
-/** Describes what is wrong with a method call, with the remedy; undefined if nothing is. @param first the first argument */
-export function describeMisuse(
+/** A use of an array or collection that cannot do what its author meant. */
+export interface Misuse {
+  /** Completes the sentence "The function reads …". */
+  readonly what: string;
+  readonly remedy: string;
+}
+
+/** Follows the name of the function in an error. */
+export const formatMisuse = ({ what, remedy }: Misuse): string => `reads ${what}. ${remedy}`;
+
+/**
+ * Finds what is wrong with a method call.
+ * @param first the first argument
+ * @returns the misuse, with the argument that corrects it; undefined if nothing is wrong
+ */
+export function findMisuse(
   receiver: object,
   method: string,
   first: unknown,
-): string | undefined {
-  if (typeof first === 'string' && LOOKUPS.test(method) && isNameOfProcess(receiver, first)) {
+): (Misuse & { readonly intended?: unknown }) | undefined {
+  const id = typeof first === 'string' && LOOKUPS.test(method) && processNamed(receiver, first);
+  if (id) {
     const kind = Map.isMap(receiver) ? 'a Map whose keys are' : 'a collection of';
-    return `"${first}" from ${kind} process ids, not names. Pass an id, or use some((one) => …).`;
+    const what = `"${first}" from ${kind} process ids, not names`;
+    return { what, remedy: 'Pass an id, or use some((one) => …).', intended: id };
   }
-  // A watched run rejects such a lookup only if it changes a result.
+  // In a watched run, `plain-keys.ts` finds and corrects such a lookup.
   if (!watchedRun.value && KEY_LOOKUPS.test(method) && (Array.isArray(first) || isPlain(first)))
-    return `${describeValue(first)} from a ${receiver.constructor.name}, which compares objects and arrays by identity. Write ${method}(value({ … })), or use a List instead of an array.`;
-  if (typeof first === 'function' && CALLBACK_METHODS.test(method) && lacksReturn(String(first)))
-    return `the results of a callback that returns nothing. Write ${method}((one) => { return …; }), or remove the braces.`;
+    return {
+      what: `${describeValue(first)} from a ${receiver.constructor.name}, which compares objects and arrays by identity`,
+      remedy: `Write ${method}(value({ … })), or use a List instead of an array.`,
+    };
+  if (typeof first === 'function' && CALLBACK_METHODS.test(method) && lacksReturn(String(first))) {
+    const misuse = {
+      what: 'the results of a callback that returns nothing',
+      remedy: `Write ${method}((one) => { return …; }), or remove the braces.`,
+    };
+    return { ...misuse, intended: () => guess(formatMisuse(misuse)) };
+  }
   return undefined;
 }
 
-/** Whether a string is the name of a process whose id is a key of a Map, or a member of another collection. */
-function isNameOfProcess(collection: object, name: string): boolean {
+/** The id with this name among the keys of a Map, or the members of another collection. */
+function processNamed(collection: object, name: string): unknown {
   // Only arrays and collections have methods that look something up.
   const members = Map.isMap(collection)
     ? collection.keySeq()
     : Seq(collection as Iterable<unknown>);
-  return members.some((member) => member instanceof ProcessId && String(member) === name);
+  return members.find((member) => member instanceof ProcessId && String(member) === name);
 }

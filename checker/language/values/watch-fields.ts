@@ -3,11 +3,11 @@
  * write to the frozen input. They forward every operation to the value, and wrap its parts only when these are read.
  */
 
-import { isCollection, isImmutable, isOrdered, isRecord, isSeq } from 'immutable';
+import { isCollection, isImmutable, isOrdered, isRecord, isSeq, Seq } from 'immutable';
 import { DynamicVariable } from '../dynamic-variable.ts';
 import { describeValue, ignoringErrors } from '../errors.ts';
 import { mapChildren } from './map-children.ts';
-import { describeMisuse, MUST_BE_CALLED } from './misused-methods.ts';
+import { findMisuse, type Misuse, MUST_BE_CALLED } from './misused-methods.ts';
 import { ProcessId } from './process-id.ts';
 import { isRising } from './rising.ts';
 import { PEEK, PROXY_TARGET } from './state-value.ts';
@@ -21,8 +21,10 @@ export interface UnknownField {
   readonly name: string;
   /** The object that is accessed. */
   readonly owner: object;
-  /** The running function whose caller makes the access. Absent where capturing a stack for every call of a method would be too slow. */
-  readonly callee?: AnyFunction;
+  /** The running function whose caller makes the access. */
+  readonly callee: AnyFunction;
+  /** Whether the field is a method that must be called. Nearly all such reads are correct, and too frequent to capture a stack for each. */
+  readonly isMethod?: boolean;
   /** Whether the function only asks if there is such a field: `'term' in state`. */
   readonly isExistenceTest?: boolean;
   /** Whether the function sets the field of a Record, which ignores it. */
@@ -30,10 +32,10 @@ export interface UnknownField {
   /** Whether the private fields of the object are listed, as a deep comparison does. */
   readonly isListing?: boolean;
   /** If the field exists, describes how it was misused, or returns undefined. Call this after the function has returned. */
-  readonly misuse?: () => string | undefined;
+  readonly misuse?: () => Misuse | undefined;
 }
 
-/** Is called for each unknown field that is read, and returns its value. */
+/** Is called for each unknown field that is read, and returns its value. For a misuse, it returns whether to correct it. */
 type Report = (field: UnknownField) => unknown;
 type ReadListener = (owner: object, name: string | symbol, member?: unknown) => void;
 
@@ -57,7 +59,7 @@ export const withWritesWatched = <Input>(input: Input): Input =>
 /** Reports the reads of top-level fields that a plain object lacks. */
 export function watchOwnFields<Value extends object>(
   owner: Value,
-  report: (field: UnknownField & { readonly callee: AnyFunction }) => void,
+  report: (field: UnknownField) => void,
 ): Value {
   const get = (_: object, name: string | symbol): unknown => {
     if (name === PROXY_TARGET || name === PEEK) return owner;
@@ -126,6 +128,8 @@ class Watched implements ProxyHandler<object> {
   readonly #watcher: Watcher;
   #isFreezing = false;
   #withWatchedParts: object | undefined;
+  /** After a corrected listing, the members of the collection, which then take the place of its fields. */
+  #contents: object | undefined;
 
   constructor(value: object, type: WatchedType, watcher: Watcher) {
     this.value = value;
@@ -143,6 +147,8 @@ class Watched implements ProxyHandler<object> {
       const current = Object(watcher.unwatch(this.proxy));
       return current[name] ?? current;
     }
+    if (this.#contents && Object.hasOwn(this.#contents, name))
+      return watcher.watch(Reflect.get(this.#contents, name));
     const member: unknown = Reflect.get(value, name, this.#receiverOf(name));
     if (member === undefined && !(name in value)) return this.#readMissing(name);
     watcher.onRead?.(value, name, member);
@@ -166,51 +172,53 @@ class Watched implements ProxyHandler<object> {
     // Lists may be compared as strings, as `sort` does.
     if (name === Symbol.toPrimitive && isCollection(owner) && !isOrdered(owner))
       return function convert(hint: string) {
-        const misuse = () => `${describeValue(owner)} as a number. Use its size instead.`;
-        if (hint === 'number') report({ name: hint, owner, misuse, callee: convert });
-        return String(owner);
+        const misuse = () => ({
+          what: `${describeValue(owner)} as a number`,
+          remedy: 'Use its size instead.',
+        });
+        const isCorrected =
+          hint === 'number' && report({ name: hint, owner, misuse, callee: convert });
+        return isCorrected ? Seq(owner).count() : String(owner);
       };
     if (!isUnknown(owner, name)) return undefined;
     return this.#watcher.watch(report({ name, owner, callee: this.get }));
   }
 
   // biome-ignore lint/complexity/noBannedTypes: this is what `typeof` narrows to
-  #method(name: string, method: Function): AnyFunction {
+  #method(name: string, method: Function): unknown {
     const { value: owner } = this;
     const watcher = this.#watcher;
     const { report, watch } = watcher;
     let isCalled = false;
-    if (MUST_BE_CALLED.has(name) && this.#type.kind !== 'record') {
-      const misuse = () => (isCalled ? undefined : `${name} without calling it. Write ${name}().`);
-      report({ name, owner, misuse });
-    }
     const call = (...args: readonly unknown[]): unknown => {
       isCalled = true;
-      this.#checkCall(name, args[0], call);
+      const intended = this.#checkCall(name, args[0], call);
       const receiver = this.#receiverOf(name);
       const unwatched = receiver === owner ? args.map((one) => this.#argument(name, one)) : args;
-      const result: unknown = Reflect.apply(method, receiver, unwatched);
+      let result: unknown = Reflect.apply(method, receiver, unwatched);
+      // The original call is still made, because its callback may have effects.
+      if (intended) result = Reflect.apply(method, receiver, unwatched.with(0, intended));
       if (updateListener.value && this.#isImmutable && isImmutable(result))
         if (Reflect.get(owner, '__ownerID') === undefined) updateListener.value(name, call);
-      // These methods return an iterator.
-      if (ITERATOR_METHODS.has(name)) return watchItems(result as Iterable<unknown>, watch);
-      // Like any dictionary, these may lack a key.
-      if (name === 'toObject') return mapChildren(Object(result), watch);
-      return name === 'toJS' ? result : watch(result);
+      return watchResult(name, result, watch);
     };
-    return call;
+    if (!MUST_BE_CALLED.has(name) || this.#type.kind === 'record') return call;
+    const misuse = () =>
+      isCalled ? undefined : { what: `${name} without calling it`, remedy: `Write ${name}().` };
+    return report({ name, owner, misuse, isMethod: true, callee: this.get }) ? call() : call;
   }
 
-  #checkCall(method: string, first: unknown, callee: AnyFunction): void {
+  /** @returns the intended first argument, if the call is a misuse that must be corrected */
+  #checkCall(method: string, first: unknown, callee: AnyFunction): unknown {
     const { value: owner } = this;
     const { report } = this.#watcher;
     if (this.#type.kind === 'record' && isRecord(owner)) {
       for (const name of fieldsSetBy(method, first))
         if (!owner.has(name)) report({ name, owner, isWritten: true, callee });
-      return;
+      return undefined;
     }
-    const problem = describeMisuse(owner, method, this.#watcher.unwatch(first));
-    if (problem !== undefined) report({ name: method, owner, misuse: () => problem, callee });
+    const found = findMisuse(owner, method, this.#watcher.unwatch(first));
+    return found && report({ name: method, owner, misuse: () => found, callee }) && found.intended;
   }
 
   /** The argument that the value's own method gets. A callback gets watched items in turn. */
@@ -241,21 +249,25 @@ class Watched implements ProxyHandler<object> {
       const misuse = () =>
         this.#isFreezing
           ? undefined
-          : `the internal fields of a ${owner.constructor.name} of Immutable.js: Object.values, Object.keys, Object.entries, for…in and { ...it } do not give its contents. Use its own methods, such as valueSeq(), keySeq() or toObject().`;
-      this.#watcher.report({
+          : {
+              what: `the internal fields of a ${owner.constructor.name} of Immutable.js: Object.values, Object.keys, Object.entries, for…in and { ...it } do not give its contents`,
+              remedy: 'Use its own methods, such as valueSeq(), keySeq() or toObject().',
+            };
+      const isCorrected = this.#watcher.report({
         name: 'ownKeys',
         owner,
         misuse,
         isListing: true,
         callee: this.ownKeys,
       });
+      this.#contents = isCorrected && isCollection(owner) ? owner.toObject() : undefined;
     }
-    return Reflect.ownKeys(owner);
+    return Reflect.ownKeys(this.#contents ?? owner);
   }
 
   getOwnPropertyDescriptor(target: object, name: string | symbol): PropertyDescriptor | undefined {
     if (!Object.isExtensible(target)) return Reflect.getOwnPropertyDescriptor(target, name);
-    const field = Reflect.getOwnPropertyDescriptor(this.value, name);
+    const field = Reflect.getOwnPropertyDescriptor(this.#contents ?? this.value, name);
     if (field === undefined) return undefined;
     // A getter runs only when it is read, because it may throw, as `now` does in a role without a clock.
     if (field.get) return { ...field, get: () => this.get(target, name), configurable: true };
@@ -312,6 +324,14 @@ const LOST_WRITE =
 function fieldsSetBy(method: string, first: unknown): readonly string[] {
   if (method === 'set' || method === 'update') return typeof first === 'string' ? [first] : [];
   return method === 'merge' && !isImmutable(first) ? Object.keys(Object(first)) : [];
+}
+
+function watchResult(method: string, result: unknown, watch: Watcher['watch']): unknown {
+  // These methods return an iterator.
+  if (ITERATOR_METHODS.has(method)) return watchItems(result as Iterable<unknown>, watch);
+  // Like any dictionary, these may lack a key.
+  if (method === 'toObject') return mapChildren(Object(result), watch);
+  return method === 'toJS' ? result : watch(result);
 }
 
 function* watchItems(items: Iterable<unknown>, watch: (child: unknown) => unknown) {

@@ -11,9 +11,10 @@ import {
 import type { ModelInstance } from '../../../language/model/instance.ts';
 import type { Predicate } from '../../../language/property/property.ts';
 import { isPlain } from '../../../language/values/canonical-key.ts';
+import { formatMisuse } from '../../../language/values/misused-methods.ts';
 import { recordTypeOf } from '../../../language/values/record-fields.ts';
 import { createFieldWatcher, type UnknownField } from '../../../language/values/watch-fields.ts';
-import { noteMistake, watchedRun } from '../../../language/values/watched-run.ts';
+import { isCorrected, noteMistake, watchedRun } from '../../../language/values/watched-run.ts';
 import { asWrapperOf } from '../../../language/values/wrappers.ts';
 import type { WrapFor } from '../call-functions.ts';
 import { formatCallSites } from './call-sites.ts';
@@ -91,39 +92,41 @@ export class FieldReads {
         return fn(...args.map(watch));
       } finally {
         isRunning = false;
-        // A corrected run takes paths that the real function does not.
-        if (!watchedRun.value?.corrected) this.#keep(caller, accesses);
+        this.#keep(caller, accesses);
       }
     });
   };
 
-  /** @returns the value that the function reads */
+  /** @returns the value that the function reads or, for a misuse, whether to correct it */
   #noteAccess(
     caller: Caller,
     field: UnknownField,
     states: readonly unknown[],
     accesses: Access[],
   ): unknown {
-    if (field.callee === undefined) return void accesses.push({ field });
+    if (field.isMethod && !watchedRun.value?.corrected) return void accesses.push({ field });
     const kind = states.some((one) => one === field.owner) ? 'state' : this.#kindOf(field.owner);
     const key = keyOfRead(caller, field, kind);
     const read = getOrCreate(this.#described, key, () => describeRead(caller, field, kind));
     accesses.push({ field, key });
-    const isCorrected =
+    if (field.misuse) return isCorrected(key);
+    const isIntended =
       read.confusion && read.isByUser() && noteMistake('read', `reads ${read.confusion}`);
-    return isCorrected ? intendedValue(field, kind) : undefined;
+    return isIntended ? intendedValue(field, kind) : undefined;
   }
 
   /** Whether a method was misused is known only after the call. */
   #keep(caller: Caller, accesses: readonly Access[]): void {
-    for (const access of accesses) {
-      const { field } = access;
-      if (field.misuse && field.misuse() === undefined) continue;
-      const { key = keyOfRead(caller, field, undefined) } = access;
-      getOrCreate(this.#missing, key, () => ({
-        ...(this.#described.get(key) ?? describeRead(caller, field, undefined)),
-        field,
-      }));
+    for (const [index, access] of accesses.entries()) {
+      const { field, key = `${caller.name} ${field.name} ${watchedRun.value === undefined}` } =
+        access;
+      const misuse = field.misuse?.();
+      if (field.misuse && misuse === undefined) continue;
+      const read = getOrCreate(this.#described, key, () => describeRead(caller, field, undefined));
+      if (misuse && read.isByUser() && !isTestForMethod(field, accesses[index + 1]?.field))
+        noteMistake(key, formatMisuse(misuse), read.locate);
+      // A corrected run takes paths that the real function does not.
+      if (!watchedRun.value?.corrected) getOrCreate(this.#missing, key, () => ({ ...read, field }));
     }
   }
 
@@ -151,6 +154,10 @@ function excuseOtherSize(accesses: Access[], owner: object): void {
   if (last?.owner === owner && isSize(last.name)) accesses.pop();
 }
 
+/** `all.first ? all.first() : all[0]` reads the method only to see whether it exists. */
+const isTestForMethod = ({ name, owner }: UnknownField, next: UnknownField | undefined): boolean =>
+  next?.isMethod === true && next.name === name && next.owner === owner && !next.misuse?.();
+
 /** `Object.keys` would read the fields of a view, whose call may have ended. */
 export const fieldsOf = (owner: object): readonly string[] =>
   isRecord(owner)
@@ -162,11 +169,9 @@ export const fieldsOf = (owner: object): readonly string[] =>
 /** Reads with the same key are judged alike, so only the first needs a whole stack. */
 function keyOfRead(caller: Caller, field: UnknownField, kind: OwnerKind): string {
   const { name, owner, callee, misuse } = field;
-  const site =
-    callee &&
-    formatCallSites(callee, depthOf(field), (calls) =>
-      calls.map((call) => call.getPosition()).join(),
-    );
+  const site = formatCallSites(callee, depthOf(field), (calls) =>
+    calls.map((call) => call.getPosition()).join(),
+  );
   const shape = misuse ? '' : `${kind} ${owner.constructor?.name} ${fieldsOf(owner)}`;
   return `${caller.name} ${name} ${site} ${shape} ${watchedRun.value === undefined}`;
 }
@@ -176,8 +181,10 @@ const depthOf = ({ isListing }: UnknownField): number => (isListing ? 2 : 1);
 
 function describeRead(caller: Caller, field: UnknownField, ownerKind: OwnerKind): MissingRead {
   const { name, owner, callee, isListing = false, misuse } = field;
-  const isListedByLibrary = isListing && callee !== undefined && isCalledByLibrary(callee);
-  const findCaller = callee ? isCalledByUser(callee, depthOf(field)) : () => true;
+  const isListedByLibrary = isListing && isCalledByLibrary(callee);
+  // Only a corrected run describes the read of a method while it is on the stack.
+  const isOnStack = !field.isMethod || watchedRun.value?.corrected !== undefined;
+  const findCaller = isOnStack ? isCalledByUser(callee, depthOf(field)) : () => true;
   // The user's own listing of a Record is legitimate.
   let isByUser = isListing && !isCollection(owner) ? false : undefined;
   return {
@@ -189,7 +196,7 @@ function describeRead(caller: Caller, field: UnknownField, ownerKind: OwnerKind)
     isFromTest: watchedRun.value !== undefined,
     isByUser: () => (isByUser ??= findCaller()),
     isListedByLibrary,
-    locate: callee ? callerLocation() : () => undefined,
+    locate: isOnStack ? callerLocation() : () => undefined,
   };
 }
 

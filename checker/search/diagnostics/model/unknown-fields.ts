@@ -8,6 +8,7 @@ import type { Configuration } from '../../../language/spec/configuration.ts';
 import { intendedName } from '../../../language/suggestions.ts';
 import { fieldInKey, isPlain } from '../../../language/values/canonical-key.ts';
 import { HIDDEN_FIELD } from '../../../language/values/json.ts';
+import { formatMisuse } from '../../../language/values/misused-methods.ts';
 import { uniqueBy } from '../../../language/values/sort-by-key.ts';
 import { ownFieldCount } from '../../../language/values/value.ts';
 import type { UnknownField } from '../../../language/values/watch-fields.ts';
@@ -31,7 +32,7 @@ export function watchFields(configuration: Configuration): SearchObserver {
   const reads = new FieldReads(configuration.model);
   return {
     wrapWatchedRuns: reads.wrapFor,
-    /** @throws ModelError if a method is misused, or no object of its type can have a field */
+    /** @throws ModelError if, in the sample, a method is misused or no object of its type can have a field */
     conclude(search) {
       const states = search.sample().states.slice(0, MAX_STATES);
       callFunctions(search.configuration, states, reads.wrapFor);
@@ -66,6 +67,7 @@ function evidenceFrom({ missing, found }: FieldReads, search: FinishedSearch): D
     findings: [
       ...[...findings.values()].filter((one) => !isPremature(one)),
       ...uniqueBy(listings, callerOf).map(deepEqualityFinding),
+      ...uniqueBy(missing.flatMap(misuseFindings), findingKey),
     ],
     // Another scope may lack every value that has the field.
     refuted: [...existing]
@@ -92,12 +94,14 @@ function existsInSimilarValue({ name, owner: of }: UnknownField, hasKeyWith: Key
 
 /** @throws ModelError if a method is misused, or the object cannot have the field */
 function rejectImpossibleRead(spec: string, read: MissingRead): void {
-  // The purity tests have rejected a confusion of types if it changes a result. Otherwise it gets a warning.
-  const error = read.field.misuse?.() ?? (read.isFromTest ? undefined : read.confusion);
+  // A purity test has rejected the read if it changes a result. Otherwise it gets a warning.
+  if (read.isFromTest) return;
+  const misuse = read.field.misuse?.();
+  const error = misuse ? formatMisuse(misuse) : read.confusion && `reads ${read.confusion}`;
   if (error === undefined || !read.isByUser()) return;
   const location = read.locate();
   const where = location === undefined ? '' : `, at ${formatLocation(location)},`;
-  throw new ModelError(`${spec}: ${callerOf(read)}${where} reads ${error}`);
+  throw new ModelError(`${spec}: ${callerOf(read)}${where} ${error}`);
 }
 
 const callerOf = ({ name, property }: MissingRead): string =>
@@ -126,6 +130,23 @@ function unknownFieldFinding(
     why: 'The field is always undefined, so a condition on it always has the same result.',
     remedy: intended === undefined ? `Check the name. ${advice}` : `Did you mean ${intended}?`,
   };
+}
+
+function misuseFindings(read: MissingRead): readonly Finding[] {
+  const misuse = read.field.misuse?.();
+  if (misuse === undefined || !read.isByUser()) return [];
+  return [
+    {
+      code: 'misused-collection',
+      subject: read.property ?? read.name,
+      site: read.field.name,
+      property: read.property,
+      location: read.locate(),
+      seen: `The ${callerOf(read)} reads ${misuse.what}.`,
+      why: 'Holds found no call whose result depends on this mistake, but there may be one.',
+      remedy: misuse.remedy,
+    },
+  ];
 }
 
 const deepEqualityFinding = (read: MissingRead): Finding => ({

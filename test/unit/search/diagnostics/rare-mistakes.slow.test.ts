@@ -1,10 +1,14 @@
-/** Each detector of a mistake that can cause a wrong pass must find it in one late state of 5,000. */
+/**
+ * Each detector of a mistake that can cause a wrong pass must find it in one late state of 5,000. There, a mistake that changes no result
+ * must not fail the check.
+ */
 
 import { isDeepStrictEqual } from 'node:util';
 import { List, Map, Record, Set } from 'immutable';
 import { describe, expect, test } from 'vitest';
 import { check } from '../../../../checker/commands/library/check.ts';
 import {
+  atMostOverall,
   behaviour,
   invariant,
   processes,
@@ -50,7 +54,7 @@ const nextStates = ({ count }: State) =>
 const afterSlip = (data: Data): State => ({ count: LAST + 1, data });
 
 type Ping = { kind: 'ping'; number: number };
-const { role, protocol, step, send } = vocabulary<Ping, 'node'>();
+const { role, protocol, step, send, start } = vocabulary<Ping, 'node', 'retry'>();
 type Node = Parameters<typeof role<State>>[0];
 type Action = NonNullable<Node['actions']>[string];
 
@@ -125,6 +129,18 @@ const ERRORS: readonly (readonly [name: string, slip: Slip, message: string])[] 
     ({ events }) => ({ events: events.delete({ kind: 'shipped' }) }),
     PLAIN_KEY,
   ],
+  ['subtracts a plain key', untyped("data.events.subtract([{ kind: 'shipped' }]).size"), PLAIN_KEY],
+  ['a plain key among plain ones', untyped('data.ids.toSet().has({ id: 1 })'), PLAIN_KEY],
+  [
+    'a plain object in a list of values',
+    untyped("[...data.events].includes({ kind: 'shipped' })"),
+    PLAIN_KEY,
+  ],
+  [
+    'identity of new tuples',
+    deciding(({ ids }) => ids.map(({ id }) => [id]).toSet().size === ids.size),
+    PLAIN_KEY,
+  ],
   ['iteration order', deciding(({ votes }) => votes.first() === 1), 'different orders'],
   ['the clock', deciding(() => Date.now()), 'Date.now'],
   ['a thrown write', deciding(({ lock }) => Object.assign(lock, { isHeld: true })), MUTATION],
@@ -155,6 +171,26 @@ const ERRORS: readonly (readonly [name: string, slip: Slip, message: string])[] 
   ['the values of a Set', untyped('Object.values(data.votes).length === 2'), 'the internal fields'],
   ['a Set as a number', untyped('data.votes > 1'), 'as a number'],
   ['the name of a process', untyped("data.terms.get('peer-1')"), 'process ids, not names'],
+  [
+    'a callback without return that must find the second item',
+    untyped('data.ids.findIndex((one, index) => { index > 0; }) === 1'),
+    'returns nothing',
+  ],
+  [
+    'a callback without return on a lazy sequence',
+    untyped('data.votes.valueSeq().filter((one) => { one > 1; }).count() === 1'),
+    'returns nothing',
+  ],
+  [
+    'a method that is called in only one of two places',
+    untyped('data.votes.isEmpty() || data.votes.isEmpty'),
+    'without calling it',
+  ],
+  [
+    'a mistake that another one hides',
+    untyped("data.votes.length > 1 && data.events.has({ kind: 'shipped' })"),
+    PLAIN_KEY,
+  ],
 ];
 
 function hidingState(): Slip {
@@ -183,6 +219,8 @@ const WARNINGS: readonly (readonly [name: string, slip: Slip, code: string])[] =
   ['hidden state', hidingState(), 'hidden-state'],
 ];
 
+const MISUSE = ['misused-collection'];
+
 /** The result is the same without the mistake, or there is none. */
 const HARMLESS: readonly (readonly [name: string, slip: Slip, codes: readonly string[]])[] = [
   [
@@ -200,6 +238,40 @@ const HARMLESS: readonly (readonly [name: string, slip: Slip, codes: readonly st
   ],
   ['an optional field', untyped('data.lock.owner'), []],
   ['a length that decides nothing', untyped('data.votes.length > 9'), ['unknown-field']],
+  ['a size that decides nothing', untyped('data.queue.size > 9'), ['unknown-field']],
+  ['an uncalled method that decides nothing', untyped('data.votes.count > 9'), MISUSE],
+  [
+    'a test for a method',
+    untyped("typeof data.votes.count === 'function' ? data.votes.count() : 0"),
+    MISUSE,
+  ],
+  [
+    'a callback without return that decides nothing',
+    untyped('data.votes.filter((one) => { one > 0; }).size < 3'),
+    MISUSE,
+  ],
+  [
+    'a callback without return as the body of a loop',
+    untyped('((sum) => (data.votes.some((one) => { sum += one; }), sum === 3))(0)'),
+    MISUSE,
+  ],
+  ['values of a Set that decide nothing', untyped('Object.values(data.votes).length > 0'), MISUSE],
+  ['a Set as a number that decides nothing', untyped('data.votes > 9'), MISUSE],
+  ['a name that decides nothing', untyped("data.terms.get('peer-1') > 9"), MISUSE],
+  ['identity in a Set that decides nothing', deciding(({ ids }) => ids.toSet().size > 0), []],
+  [
+    'identity as a shortcut',
+    deciding(({ ids }) => ids.get(0) === ids.get(1) || ids.get(0)?.id === ids.get(1)?.id),
+    [],
+  ],
+  ['a constant as a shortcut', deciding(({ mode }) => mode === IDLE || mode.kind === 'idle'), []],
+  ['a new object without an equal one', deciding(({ ids }) => ids.includes({ id: 2 })), []],
+  [
+    'equal new objects that map keeps',
+    deciding(({ votes }) => votes.map(() => ({ weight: 1 })).size === 2),
+    [],
+  ],
+  ['an order that decides nothing', deciding(({ votes }) => votes.first(0) > 0), []],
   ['either size or length', untyped('data.votes.length ?? data.votes.size'), []],
   ['a test for freezing', deciding(({ lock }) => Object.isFrozen(lock)), []],
   [
@@ -232,6 +304,43 @@ describe.each(Object.entries(MODELS))('in a %s', (kind, specWith) => {
   });
 });
 
+test('a misuse in the sample is an error even if it changes no result', async () => {
+  const countOf = new Function('votes', 'return votes.count;');
+  const define = () =>
+    behaviour(
+      { votes: Set([1]) },
+      { act: ({ votes }) => countOf(votes) > 9 && { votes: votes.clear() } },
+    );
+  const subject = spec(system({ name: 'early', define }), { about: 'a mistake', properties: [] });
+  await expect(check(subject)).rejects.toThrow('without calling it');
+});
+
+test('the warning about a harmless misuse names the function and the remedy', async () => {
+  const result = await check(MODELS['state machine'](untyped('data.votes.count > 9')));
+  expect(warningsOf(result)).toMatchObject([
+    {
+      subject: 'act',
+      seen: 'The function "act" reads count without calling it.',
+      remedy: 'Write count().',
+    },
+  ]);
+});
+
+/** A node with a timer. It counts until it takes the late step, and then stops. */
+function timedProtocolWith(lateStep: Action) {
+  const node = role<State>({
+    initial: () => step(stateAt(0), start('retry', 1)),
+    durable: 'everything',
+    timers: { retry: (me) => step(me, start('retry', 1)) },
+    on: { ping: (me, { from }) => step(me, send(from, PING)) },
+    actions: {
+      act: (me, context) =>
+        me.count === LATE ? lateStep(me, context) : nextStates(me).map((next) => step(next)),
+    },
+  });
+  return protocol({ name: 'rare', roles: () => ({ node: { count: 1, role: node } }) });
+}
+
 const totalOf = new Function('message', 'return message.total;');
 const PING: Ping = { kind: 'ping', number: 1 };
 
@@ -256,6 +365,32 @@ test.each([
       ping: (me, message) => step({ ...me, count: totalOf(message) ?? LAST }),
     }),
   ],
-])('in a protocol, which alone has messages and steps, %s is found', async (code, subject) => {
-  expect(await warningsAfterPass(subject)).toContain(code);
-});
+  [
+    'time-stops',
+    spec(
+      timedProtocolWith((_, { self }) => step(stateAt(LAST + 1), send(self, PING))),
+      { about: 'a late exchange never ends', synchronous: true, properties: [] },
+    ),
+  ],
+  [
+    'timers-not-restarted',
+    spec(
+      timedProtocolWith(() => false),
+      {
+        about: 'only the late state can crash',
+        faults: { crash: 1, restart: 1 },
+        bounds: {
+          early: atMostOverall(0, ({ node }, { faults }) =>
+            node.every(({ count }) => count === LATE) ? 0 : faults.crash,
+          ),
+        },
+        properties: [],
+      },
+    ),
+  ],
+])(
+  'in a protocol, which alone has messages, steps and timers, %s is found',
+  async (code, subject) => {
+    expect(await warningsAfterPass(subject)).toContain(code);
+  },
+);
