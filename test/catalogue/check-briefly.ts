@@ -5,12 +5,14 @@
 import assert from 'node:assert/strict';
 import { spawnSync } from 'node:child_process';
 import { readFileSync } from 'node:fs';
+import type { VariantCheck } from '../../checker/output/report/details.ts';
 import type { JsonReport } from '../../checker/output/report/json-types.ts';
 import type { SpecResults } from '../../checker/output/report/spec-results.ts';
 
-/** The specs whose deep scopes and variants take more than about ten CPU seconds. */
+/** The specs whose deep scopes and variants take more than about five CPU seconds. */
 const EXPENSIVE = [
   'byzantine-generals',
+  'mongo-reconfig',
   'multi-paxos',
   'object-store-log',
   'paxos',
@@ -23,6 +25,9 @@ const EXPENSIVE = [
   'raft-reads',
   'raft-snapshots',
   'redis-lock',
+  'redis-lock-exclusion',
+  'redlock',
+  'replication',
   'saga-choreography',
   'saga-orchestration',
   'serializable-snapshot-isolation',
@@ -30,6 +35,7 @@ const EXPENSIVE = [
   'three-phase-commit',
   'two-phase-commit',
   'viewstamped',
+  'viewstamped-three-views',
   'zyzzyva',
 ];
 
@@ -70,25 +76,42 @@ const countsOf = ({ states, transitions, depth, cells }: Counts = {}) => ({
   cells,
 });
 
-/** Checks a spec, compares the counts of each scope with the saved ones, and returns the report. */
-function checkCounts(name: string, ...selection: readonly string[]): string {
-  const text = holds(['check', name, ...selection, ...options, '--output', `json=${REPORT}`]);
-  const report: JsonReport = JSON.parse(readFileSync(REPORT, 'utf8'));
-  for (const scope of report.scopes ?? [{ ...report, name: report.scope }]) {
-    const saved = savedResultsOf(name).scopes.find((one) => one.name === (scope.name ?? null));
-    const subject = [name, scope.name ?? []].flat().join(', ');
-    assert.deepEqual({ subject, ...countsOf(scope) }, { subject, ...countsOf(saved) });
-    console.log(`✓ ${subject}: ${scope.states} states, as saved`);
-  }
-  return text;
+type Report = JsonReport & { readonly variants?: readonly VariantCheck[] };
+
+/**
+ * Checks specs in one process, compares the counts of each scope with the saved ones, and returns the reports. With `--keep-going`, as with
+ * `--all`, no hunts accompany a search.
+ */
+function checkCounts(names: readonly string[], ...selection: readonly string[]): readonly Report[] {
+  const args = ['check', ...names, ...selection, '--keep-going', ...options];
+  holds([...args, '--output', `json=${REPORT}`]);
+  // The objects follow one another without an array.
+  const objects = readFileSync(REPORT, 'utf8').split(/^(?=\{)/m);
+  const reports = objects.map((text): Report => JSON.parse(text));
+  assert.deepEqual(reports.map(({ spec }) => spec).sort(), names.toSorted());
+  for (const report of reports)
+    for (const scope of report.scopes ?? [{ ...report, name: report.scope }]) {
+      const { scopes } = savedResultsOf(report.spec);
+      const saved = scopes.find((one) => one.name === (scope.name ?? null));
+      const subject = [report.spec, scope.name ?? []].flat().join(', ');
+      assert.deepEqual({ subject, ...countsOf(scope) }, { subject, ...countsOf(saved) });
+      console.log(`✓ ${subject}: ${scope.states} states, as saved`);
+    }
+  return reports;
 }
 
-function checkDefaultScopes(name: string): void {
-  const text = checkCounts(name, '--strict');
-  // A plain check also passes if a variant is undecided, and then says "3 of 4 planted bugs caught".
-  const { length } = savedResultsOf(name).variants;
-  if (length > 0) assert.match(text, new RegExp(`(?<! of) ${length} planted bugs? caught`));
-  console.log(`✓ ${name}: ${length} variants caught`);
+function checkDefaultScopes(names: readonly string[]): void {
+  for (const { spec, variants = [] } of checkCounts(names, '--strict')) {
+    // A check also passes if a variant is undecided.
+    const caught = variants.filter(
+      ({ status, failsAnyway }) => status === 'caught' && !failsAnyway,
+    );
+    assert.deepEqual(
+      { spec, caught: caught.map(({ name }) => name) },
+      { spec, caught: savedResultsOf(spec).variants.map(({ name }) => name) },
+    );
+    console.log(`✓ ${spec}: ${caught.length} variants caught`);
+  }
 }
 
 function replayVariants(name: string): void {
@@ -113,6 +136,6 @@ const cheap = listed.specs.map(({ name }) => name).filter((name) => !abridged.in
 
 compareGuarantees(abridged);
 holds(['check', ...cheap, '--all', '--strict', ...options], 0, 'inherit');
-for (const name of EXPENSIVE) checkDefaultScopes(name);
-for (const [name, scope] of DEEP_SCOPES) checkCounts(name, '--scope', scope);
+checkDefaultScopes(EXPENSIVE);
+for (const [name, scope] of DEEP_SCOPES) checkCounts([name], '--scope', scope);
 for (const name of ONLY_REPLAYED) replayVariants(name);
