@@ -8,6 +8,7 @@ import { jsonIn, projectOf, runCheck, runScript } from './projects.ts';
 import { type Check, RELEASES, type Release } from './releases.ts';
 
 const FROZEN = 'test/compatibility';
+const NEWEST = Object.keys(RELEASES).at(-1);
 
 async function expectCheck(project: string, [args, fields, ...texts]: Check, options = '') {
   const report = await runCheck(project, `${args} ${options}`);
@@ -22,10 +23,13 @@ async function expectOutput(project: string, line: string, code: number, text: s
   });
 }
 
-function testResults(project: string, { isStrict, hasGuarantees, texts, rows }: Release['all']) {
+function testResults(name: string, project: string, all: Release['all']) {
+  const { isStrict, hasGuarantees, texts, rows } = all;
+  // Each child process would load and compile the program again.
+  const workers = name === NEWEST ? '' : '--workers 1';
   test('--all accepts the saved traces, diagrams and results', async () => {
     const options = `${isStrict ? '--strict' : ''} ${hasGuarantees ? '--output json=report.json' : ''}`;
-    const { code, out } = await runScript(project, `check --all ${options}`);
+    const { code, out } = await runScript(project, `check --all ${workers} ${options}`);
     for (const text of texts) expect(out).toMatch(text);
     if (rows)
       expect(out.match(/(?<=^✓ ).* states/gm)?.map((row) => row.replace(/ +/g, ' '))).toEqual(rows);
@@ -69,8 +73,6 @@ test('the table has every frozen project', () => {
   expect(Object.keys(RELEASES).sort()).toEqual(folders.map(({ name }) => name).sort());
 });
 
-const NEWEST = Object.keys(RELEASES).at(-1);
-
 describe.each(Object.entries(RELEASES))('%s', (name, release) => {
   const {
     all,
@@ -86,11 +88,11 @@ describe.each(Object.entries(RELEASES))('%s', (name, release) => {
   // For an older project, the gate runs only `--all`, which replays each saved trace that differs from today's.
   const options = { tags: name === NEWEST ? [] : ['full'] };
 
-  if (schedules === undefined) testResults(project, all);
+  if (schedules === undefined) testResults(name, project, all);
   else
     describe.skipIf(missingPostgres ?? missingRedis)('with PostgreSQL and Redis', () => {
       startServers(project);
-      testResults(project, all);
+      testResults(name, project, all);
       testReplays(project, schedules, options);
     });
 
