@@ -126,7 +126,7 @@ writeFileSync(
 
 test.each(Object.entries(HARMLESS))(
   'a variable that a model changes outside its state is named, even if no result depends on it: %s',
-  { tags: ['full'], timeout: 60_000 },
+  { timeout: 60_000 },
   async (name, [variable, costOf]) => {
     const { code, out, err } = await started(
       ['prices'],
