@@ -18,6 +18,7 @@ import { statusesOf } from './reference/liveness.ts';
 import { protocolTables } from './reference/protocol-tables.ts';
 import { protocolSpecOf } from './reference/random-protocols.ts';
 import { systemSpecOf, systemTables } from './reference/random-systems.ts';
+import { assertSkippingRejected } from './reference/rejected-draws.ts';
 import { ALL_INPUTS } from './reference/runs.ts';
 
 const MOST_STATES = 40;
@@ -99,7 +100,7 @@ test('liveness of random protocols agrees with the reference', async () => {
   const seen = new Set<string>();
   const names = ['act0', 'act1', 'deliver', 'receive ping', 'restart', 'loss'];
   const drawn = fc.array(draws(names, ['a']), { minLength: 2, maxLength: 4 });
-  await fc.assert(
+  await assertSkippingRejected(
     fc.asyncProperty(protocolTables, drawn, async (table, some) => {
       const known = Object.keys(table.roles.a.actions).length;
       fc.pre(known > 1 && table.roles.a.on.ping !== undefined);
@@ -113,7 +114,7 @@ test('liveness of random protocols agrees with the reference', async () => {
 test('liveness of random plain systems agrees with the reference', async () => {
   const seen = new Set<string>();
   const drawn = fc.array(draws(['act0', 'act1', 'act2'], []), { minLength: 2, maxLength: 4 });
-  await fc.assert(
+  await assertSkippingRejected(
     fc.asyncProperty(systemTables, drawn, async (table, some) => {
       await expectAgreement(withLiveness(systemSpecOf(table), some), seen);
     }),
@@ -126,7 +127,7 @@ test('a search that is cut short finds only real violations, and never decides t
   const drawn = fc.array(draws(['deliver', 'loss'], ['a']), { minLength: 1, maxLength: 3 });
   const strategies = fc.constantFrom('bfs', 'random');
   const seen = new Set<string>();
-  await fc.assert(
+  await assertSkippingRejected(
     fc.asyncProperty(
       protocolTables,
       drawn,

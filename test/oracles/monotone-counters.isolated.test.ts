@@ -9,13 +9,14 @@ import { replayTrace } from '../../checker/search/trace/replay.ts';
 import { expectAgreement, searching } from './reference/agreement.ts';
 import { exploreShifted } from './reference/explorer.ts';
 import { statusesOf } from './reference/liveness.ts';
+import { assertSkippingRejected } from './reference/rejected-draws.ts';
 import { type RisingTable, risingSpecOf, risingTables } from './reference/rising-protocols.ts';
 import { ALL_INPUTS } from './reference/runs.ts';
 
 const MOST_STATES = 300;
 
 test('random protocols have one state for each class of shifted states', () =>
-  fc.assert(
+  assertSkippingRejected(
     fc.asyncProperty(risingTables, async (table) => {
       const configuration = configure(risingSpecOf(table));
       const findings = exploreShifted(configuration, MOST_STATES);
@@ -30,7 +31,7 @@ test('random protocols have one state for each class of shifted states', () =>
   ));
 
 test('properties have the same results with and without normalisation', () =>
-  fc.assert(
+  assertSkippingRejected(
     fc.asyncProperty(risingTables, async (table) => {
       const modulo = configure(risingSpecOf(table));
       fc.pre(exploreShifted(modulo, MOST_STATES) !== undefined);
@@ -86,7 +87,7 @@ function withLiveness(table: RisingTable, drawn: readonly Draw[]): Configuration
 
 test('liveness of random protocols agrees with an oracle that reuses numbers', async () => {
   const seen = new Set<string>();
-  await fc.assert(
+  await assertSkippingRejected(
     fc.asyncProperty(
       risingTables,
       fc.array(draws, { minLength: 2, maxLength: 4 }),

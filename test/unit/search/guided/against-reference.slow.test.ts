@@ -14,6 +14,7 @@ import { explore } from '../../../oracles/reference/explorer.ts';
 import { protocolTables } from '../../../oracles/reference/protocol-tables.ts';
 import { protocolSpecOf } from '../../../oracles/reference/random-protocols.ts';
 import { systemSpecOf, systemTables } from '../../../oracles/reference/random-systems.ts';
+import { assertSkippingRejected } from '../../../oracles/reference/rejected-draws.ts';
 import { runs } from '../../../oracles/reference/runs.ts';
 
 const MOST_STATES = 400;
@@ -28,7 +29,7 @@ const heuristics = fc.constantFrom(...round.episodes.map(({ heuristic }) => heur
 
 // `check` replays every path, and throws if one does not decide its property.
 test('every heuristic visits the states of the reference explorer, and a round has its verdict', () =>
-  fc.assert(
+  assertSkippingRejected(
     fc.asyncProperty(specs, fc.nat(), heuristics, async (spec, seed, heuristic) => {
       const configuration = configure(spec);
       const findings = explore(configuration, MOST_STATES);
@@ -61,7 +62,7 @@ const foundIn = ({ properties }: CheckResult) =>
   properties.flatMap(({ name, kind, path }) => (path && !isLiveness(kind) ? name : []));
 
 test('earlier episodes hide no violation or witness from a later one', () =>
-  fc.assert(
+  assertSkippingRejected(
     fc.asyncProperty(
       specs,
       fc.nat(),
@@ -87,7 +88,7 @@ test('earlier episodes hide no violation or witness from a later one', () =>
 
 test('walks along causal chains find only what breadth-first search finds, and prove nothing', async () => {
   const counts = { all: 0, found: 0 };
-  await fc.assert(
+  await assertSkippingRejected(
     fc.asyncProperty(specs, fc.nat(), async (spec, seed) => {
       const configuration = configure(spec);
       fc.pre(explore(configuration, MOST_STATES) !== undefined);

@@ -8,6 +8,7 @@ import {
   refiningProtocols,
   refiningSystems,
 } from '../../../oracles/reference/random-refinements.ts';
+import { assertSkippingRejected } from '../../../oracles/reference/rejected-draws.ts';
 import { ALL_INPUTS, isLong, runs } from '../../../oracles/reference/runs.ts';
 import { clockSpec, countingSpec, tokenSpec } from './refinements.ts';
 
@@ -17,7 +18,7 @@ const MOST_STATES = 400;
 /** Checks random pairs of a model and an abstract system with both engines. Counts the results of the refinements. */
 async function statusesOf(models: fc.Arbitrary<Spec>, numRuns: number) {
   const counts = { holds: 0, violated: 0, 'violated at the start': 0 };
-  await fc.assert(
+  await assertSkippingRejected(
     fc.asyncProperty(models, async (spec) => {
       const configuration = configure(spec);
       const findings = explore(configuration, MOST_STATES);

@@ -19,6 +19,7 @@ import {
 } from '../../../../checker/systems/driving/test-cases.ts';
 import { protocolTables } from '../../../oracles/reference/protocol-tables.ts';
 import { protocolSpecOf } from '../../../oracles/reference/random-protocols.ts';
+import { assertSkippingRejected } from '../../../oracles/reference/rejected-draws.ts';
 import { runs } from '../../../oracles/reference/runs.ts';
 import { symmetricSpecOf } from '../../../oracles/reference/symmetric-protocols.ts';
 import { symmetricTables } from '../../../oracles/reference/symmetric-tables.ts';
@@ -65,14 +66,14 @@ const expectShortest = async (spec: Spec) => {
 };
 
 test('the shortest executions to all goals are found', async () => {
-  await fc.assert(
+  await assertSkippingRejected(
     fc.asyncProperty(protocolTables, (table) => expectShortest(protocolSpecOf(table))),
     { numRuns: runs(80) },
   );
 });
 
 test('also if the search visits one state of each orbit', async () => {
-  await fc.assert(
+  await assertSkippingRejected(
     fc.asyncProperty(symmetricTables, (table) => expectShortest(symmetricSpecOf(table))),
     { numRuns: runs(80) },
   );

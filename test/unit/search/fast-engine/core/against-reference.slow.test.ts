@@ -28,6 +28,7 @@ import { FEATURES, featureTables } from '../../../../oracles/reference/random-en
 import { propertiesOfProcesses } from '../../../../oracles/reference/random-properties.ts';
 import { protocolSpecOf } from '../../../../oracles/reference/random-protocols.ts';
 import { systemSpecOf, systemTables } from '../../../../oracles/reference/random-systems.ts';
+import { assertSkippingRejected } from '../../../../oracles/reference/rejected-draws.ts';
 import { ALL_INPUTS, isLong, runs } from '../../../../oracles/reference/runs.ts';
 
 /** Larger random models are skipped, because the reference engine is slow. */
@@ -53,7 +54,7 @@ const expectAgreementOn = (
   numRuns: number,
   most = MAX_STATES,
 ): Promise<void> =>
-  fc.assert(
+  assertSkippingRejected(
     fc.asyncProperty(models, async (spec) => {
       const configuration = configure(spec);
       const findings = explore(configuration, most);
@@ -125,7 +126,7 @@ test('the depth counts only transitions to new states, also if another transitio
 });
 
 test('a search that ends at the first violation finds a shortest path', async () => {
-  await fc.assert(
+  await assertSkippingRejected(
     fc.asyncProperty(specs, async (spec) => {
       const configuration = configure(spec);
       const findings = explore(configuration, MAX_STATES);

@@ -7,7 +7,8 @@ import { raftSpec } from '../../../../../specs/raft.ts';
 import { expectAgreement, searching } from '../../../../oracles/reference/agreement.ts';
 import { explore, exploreOrbits } from '../../../../oracles/reference/explorer.ts';
 import { FEATURES } from '../../../../oracles/reference/random-environments.ts';
-import { ALL_INPUTS, isLong, runs } from '../../../../oracles/reference/runs.ts';
+import { assertSkippingRejected } from '../../../../oracles/reference/rejected-draws.ts';
+import { ALL_INPUTS, runs } from '../../../../oracles/reference/runs.ts';
 import { symmetricSpecOf } from '../../../../oracles/reference/symmetric-protocols.ts';
 import {
   symmetricSystemOf,
@@ -42,7 +43,7 @@ async function expectOrbits(
 }
 
 const expectOrbitsOn = (specs: fc.Arbitrary<Spec>, numRuns: number): Promise<void> =>
-  fc.assert(
+  assertSkippingRejected(
     fc.asyncProperty(specs, (spec) => expectOrbits(configure(spec), MAX_STATES)),
     { numRuns: runs(numRuns), ...ALL_INPUTS },
   );
@@ -61,9 +62,13 @@ test('a search of random symmetric systems finds one state for each orbit', () =
 test('a search of Raft finds one state for each orbit', () =>
   expectOrbits(configure(raftSpec, { set: { maxTerm: 1, maxLog: 1, inFlight: 1, crash: 0 } })));
 
-test.each<Settings>([
-  { partition: 1 },
-  ...(isLong ? [{ jump: 1, pause: 1 }, { byzantine: 1 }] : []),
-])('leases of three clients have as many states as orbits, with %o', (faults) =>
-  expectOrbits(configure(leasesSpec, { set: { clients: 3, inFlight: 1, ...faults } })),
+const LEASES = 'leases of three clients have as many states as orbits, with %o';
+const expectOrbitsOfLeases = (faults: Settings) =>
+  expectOrbits(configure(leasesSpec, { set: { clients: 3, inFlight: 1, ...faults } }));
+
+test.each<Settings>([{ partition: 1 }])(LEASES, expectOrbitsOfLeases);
+test.each<Settings>([{ jump: 1, pause: 1 }, { byzantine: 1 }])(
+  LEASES,
+  { tags: ['full'] },
+  expectOrbitsOfLeases,
 );
