@@ -154,7 +154,8 @@ describe.skipIf(missingPostgres)('snapshots, live fakes and PostgreSQL', () => {
   afterAll(() => pool.end().then(server.stop));
 
   describe.each([{ loss: 1 }, { crash: 1, restart: 1 }])('under %j', (set) => {
-    test.each(Object.entries(DESIGNS))('%s', async (_, design) => {
+    const tags = 'crash' in set ? ['full'] : [];
+    test.each(Object.entries(DESIGNS))('%s', { tags }, async (_, design) => {
       const verdicts = [];
       for (const subject of specsOf(design)) {
         const { outcome, counterexample } = await check(subject, { set });

@@ -72,7 +72,7 @@ export function locks({ db, rows, transaction }: Setup): void {
   });
   for (const lock of ['SELECT pg_advisory_xact_lock(7)', 'LOCK TABLE accounts']) {
     const locked = () => transaction((query) => query(lock).then(() => add(query)));
-    holds(lock, { world, runs: each('ann bob', locked), end: added(2) });
+    holds(lock, { tags: ['full'], world, runs: each('ann bob', locked), end: added(2) });
   }
   const throughPool = async () => {
     await rows('SELECT pg_advisory_lock(7)');
@@ -129,6 +129,7 @@ export function singleStatements({ db, rows, transaction }: Setup): void {
     await rows(`UPDATE events SET at = clock_timestamp() WHERE id = '${event?.['id']}'`);
   };
   holds('values that differ in each execution', {
+    tags: ['full'],
     world,
     runs: each('ann bob', stamped),
     end: ({ db }) => db.events.length === 2,

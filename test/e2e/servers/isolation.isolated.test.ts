@@ -82,8 +82,8 @@ describe.skipIf(missingPostgres)('PostgreSQL', { timeout: 900_000 }, () => {
   beforeAll(startServer, 60_000);
   afterAll(stopServer, 60_000);
 
-  for (const [index, [level, strongest]] of LEVELS.entries())
-    test(`the example of the page at ${level}`, { tags: index === 0 ? [] : ['full'] }, () =>
+  for (const [level, strongest] of LEVELS)
+    test(`the example of the page at ${level}`, { tags: ['full'] }, () =>
       expectStrongest(level, strongest, 1),
     );
 

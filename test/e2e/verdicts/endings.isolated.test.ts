@@ -44,17 +44,17 @@ describe('a function of a model that never returns', PATIENT, () => {
     );
   });
 
-  test.each([['fast'], ['reference']])(
-    'is named without a limit, and an interruption ends it (%s engine): 130',
-    async (engine) => {
+  for (const engine of ['fast', 'reference'])
+    test(`is named without a limit, and an interruption ends it (${engine} engine): 130`, {
+      tags: engine === 'fast' ? [] : ['full'],
+    }, async () => {
       const interrupt = interruptAt(/to stop the check\.\n/);
       const args = ['counter', '--engine', engine];
       const { code, out, err } = await started(args, hanging, {}, folder, interrupt);
       expect({ code, out }).toEqual({ code: 130, out: '' });
       expect(err).toContain('The check was interrupted, so there is no verdict.\n');
       if (engine === 'fast') expect(err).toContain(NAMED);
-    },
-  );
+    });
 
   test('is also named while the specs are loaded: 3', { tags: ['full'] }, async () => {
     const endless = counting('loading', { loading: 'for (;;);' });

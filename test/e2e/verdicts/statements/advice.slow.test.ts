@@ -28,7 +28,9 @@ test('a model with an adversary is not told to change its network', async () => 
   expect(err).not.toContain('unordered');
 });
 
-test('the key steps include the deletion that lets the last write succeed', async () => {
+test('the key steps include the deletion that lets the last write succeed', {
+  tags: ['full'],
+}, async () => {
   const { out } = await checkCommand(lateFence);
   expect(keyStepsIn(out)).toMatch(/gc: .*wal − \{3\}\n.*wal \+ \{3: e2w1\}/s);
 });

@@ -78,7 +78,9 @@ test('a module with a name that does not exist: 2, with the module and the remed
   );
 });
 
-test('a project that cannot be written, as in a container, can be checked', async () => {
+test('a project that cannot be written, as in a container, can be checked', {
+  tags: ['full'],
+}, async () => {
   const here = folderWithSpecs();
   // No folder can be made in a file.
   writeFileSync(join(here, 'node_modules'), '');

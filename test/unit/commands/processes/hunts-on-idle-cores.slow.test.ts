@@ -54,21 +54,18 @@ async function checkWith(workers: number, isDeep: boolean) {
   return { report, files, hasChildren: ids.length > 1 };
 }
 
-test.each([
-  ["a hunt's", true],
-  ["the search's", false],
-])(
-  '%s violation gives the same files with any number of workers, and no child outlives the command',
-  { timeout: 300_000 },
-  async (_, isDeep) => {
+for (const isDeep of [true, false])
+  test(`${isDeep ? "a hunt's" : "the search's"} violation gives the same files with any number of workers, and no child outlives the command`, {
+    tags: isDeep ? [] : ['full'],
+    timeout: 300_000,
+  }, async () => {
     const alone = await checkWith(1, isDeep);
     expect(alone).toMatchObject({ report: { outcome: 'violated' }, hasChildren: false });
     expect(alone.report.properties[0].mayNotBeShortest ?? false).toBe(isDeep);
     expect(alone.files.length).toBeGreaterThan(1);
     for (const workers of [2, 4])
       expect(await checkWith(workers, isDeep)).toEqual({ ...alone, hasChildren: true });
-  },
-);
+  });
 
 test('a search in a child process hunts on an idle core too', { timeout: 300_000 }, async () => {
   // The first scope keeps the command's thread busy until a child has taken the second.

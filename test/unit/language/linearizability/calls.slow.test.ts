@@ -118,13 +118,14 @@ const FAULTS = { crash: 1, restart: 1 };
 describe.each(KEPT)('calls that are recorded with a %s', (keep) => {
   const spec = specThat(keep);
 
-  test.each([
-    ['one replica', {}],
-    ['one replica, clients that crash', FAULTS],
-    ['two replicas', { second: true }],
-  ])('agree with the reference explorer: %s', { timeout: 60_000 }, (_, settings) =>
-    expectAgreementOf(configure(spec, { set: settings })),
-  );
+  for (const { name, set, tags } of [
+    { name: 'one replica', set: {}, tags: [] },
+    { name: 'one replica, clients that crash', set: FAULTS, tags: ['full'] },
+    { name: 'two replicas', set: { second: true }, tags: [] },
+  ])
+    test(`agree with the reference explorer: ${name}`, { tags, timeout: 60_000 }, () =>
+      expectAgreementOf(configure(spec, { set })),
+    );
 
   test('calls of one replica are linearizable, also if clients crash and restart', async () => {
     const result = await checkConfiguration(configure(spec, { set: FAULTS }), searching('bfs'));

@@ -34,16 +34,17 @@ test.each([
   expect(result.properties.filter(({ status }) => status === 'violated')).toEqual([]);
 });
 
-test.each([
-  { spec: raftSpec, set, cells: 18 },
+for (const { spec, cells, tags, ...selection } of [
+  { spec: raftSpec, set, cells: 18, tags: [] },
   // Its cells admit a leader that counts an entry which the follower lacks, so the backward search must refute that.
-  { spec: raftSnapshotsSpec, scope: 'any network', cells: 15 },
-])('the pair proof decides $spec.name in $cells cells', async ({ spec, cells, ...selection }) => {
-  const unlimited = searching('bfs', { symmetry: true });
-  const result = await checkConfiguration(configure(spec, selection), unlimited);
-  expect(result).toMatchObject({ complete: true, cells });
-  expect(result.properties.filter(({ status }) => status === 'violated')).toEqual([]);
-});
+  { spec: raftSnapshotsSpec, scope: 'any network', cells: 15, tags: ['full'] },
+])
+  test(`the pair proof decides '${spec.name}' in ${cells} cells`, { tags }, async () => {
+    const unlimited = searching('bfs', { symmetry: true });
+    const result = await checkConfiguration(configure(spec, selection), unlimited);
+    expect(result).toMatchObject({ complete: true, cells });
+    expect(result.properties.filter(({ status }) => status === 'violated')).toEqual([]);
+  });
 
 test('without a history, the proof gives up on Raft, having added less than a fifth to the calls of the model', {
   tags: ['full'],
@@ -63,7 +64,9 @@ test('without a history, the proof gives up on Raft, having added less than a fi
   expect(withProof).toBeLessThan(1.2 * without);
 });
 
-test('the counterexample of a vote that is not durable is as short as in the ordinary scope', async () => {
+test('the counterexample of a vote that is not durable is as short as in the ordinary scope', {
+  tags: ['full'],
+}, async () => {
   const { properties } = await checkConfiguration(
     configure(raftSpec, { set, variant: 'vote-not-durable' }),
     options,
@@ -74,7 +77,9 @@ test('the counterexample of a vote that is not durable is as short as in the ord
   expect(properties[0]?.path?.steps).toHaveLength(saved.default.steps.length);
 });
 
-test('a counterexample lets no third replica time out for a part that one of two others can play', async () => {
+test('a counterexample lets no third replica time out for a part that one of two others can play', {
+  tags: ['full'],
+}, async () => {
   const { properties } = await checkConfiguration(
     configure(pbftSpec, { variant: 'view-change-of-2f' }),
     options,

@@ -1,8 +1,9 @@
 import { test } from 'vitest';
 import { comparisons } from './catalogue.ts';
 
-/** One comparison in this many runs for every change, which takes about a minute. HOLDS_WHOLE_CATALOGUE=1 selects all of them. */
-const EVERY_CHANGE = 40;
+/** One comparison in this many runs, and the gate has only the first. HOLDS_WHOLE_CATALOGUE=1 selects all of them. */
+const STRIDE = 40;
 
 for (const [index, { title, run }] of comparisons.entries())
-  if (process.env['HOLDS_WHOLE_CATALOGUE'] || index % EVERY_CHANGE === 0) test(title, run);
+  if (process.env['HOLDS_WHOLE_CATALOGUE'] || index % STRIDE === 0)
+    test(title, { tags: index === 0 ? [] : ['full'] }, run);

@@ -100,7 +100,7 @@ test.each([
   });
 });
 
-test('Ctrl-C ends the search with a report', async () => {
+test('Ctrl-C ends the search with a report', { tags: ['full'] }, async () => {
   const report = await reportOf('talking --set size=90000', {}, interruptAt(/under way/));
   expect(report).toMatchObject({ code: 130, stopped: 'interrupted' });
   expect(report.depth).toBeGreaterThanOrEqual(50);

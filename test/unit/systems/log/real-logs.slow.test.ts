@@ -49,7 +49,9 @@ describe.skipIf(!existsSync(join(FOLDER, 'etcd-raft.ndjson')))('logs of real sys
     expect(explained(wrong).mismatches[0]?.line).toBe(number);
   });
 
-  test('three bugs in the model are three groups of mismatches, the most frequent first', () => {
+  test('three bugs in the model are three groups of mismatches, the most frequent first', {
+    tags: ['full'],
+  }, () => {
     const wrong = sendingOthers(etcdRaftLog, (message) => {
       switch (message.kind) {
         case 'refusal':

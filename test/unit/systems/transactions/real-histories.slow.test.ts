@@ -9,11 +9,12 @@ const { HOLDS_REAL_LOGS = '' } = process.env;
 const STRONGEST = { 'si-without-g-single': 'snapshot isolation', 'huge-scc': 'serializable' };
 
 describe.skipIf(HOLDS_REAL_LOGS === '')('histories of Elle', () => {
-  test.each(Object.entries(STRONGEST))('%s', { timeout: 120_000 }, (name, strongest) => {
-    const file = `${HOLDS_REAL_LOGS}/elle/${name}.edn`;
-    const lines = readFileSync(file, 'utf8').split('\n');
-    const checked = checkTransactionFile(file, lines, 'strictly serializable');
-    expect(checked).toMatchObject({ outcome: 'violated', strongest });
-    expect(checked.contradiction).toHaveLength(2);
-  });
+  for (const [name, strongest] of Object.entries(STRONGEST))
+    test(name, { tags: name === 'huge-scc' ? ['full'] : [], timeout: 120_000 }, () => {
+      const file = `${HOLDS_REAL_LOGS}/elle/${name}.edn`;
+      const lines = readFileSync(file, 'utf8').split('\n');
+      const checked = checkTransactionFile(file, lines, 'strictly serializable');
+      expect(checked).toMatchObject({ outcome: 'violated', strongest });
+      expect(checked.contradiction).toHaveLength(2);
+    });
 });

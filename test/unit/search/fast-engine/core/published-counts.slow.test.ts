@@ -1,7 +1,6 @@
 import { describe, expect, test } from 'vitest';
 import { configure } from '../../../../../checker/language/spec/configuration.ts';
 import { checkConfiguration } from '../../../../../checker/search/check.ts';
-import type { StrategyName } from '../../../../../checker/search/engine/strategies.ts';
 import { searching } from '../../../../oracles/reference/agreement.ts';
 import {
   incrementingSpec,
@@ -43,14 +42,15 @@ const PUBLISHED = [
 describe.each(PUBLISHED)('$spec.name $set has its published counts', (published) => {
   const { spec, set, states, transitions, depth } = published;
 
-  test.each<StrategyName>(['bfs', 'dfs'])('by %s', async (strategy) => {
-    const configuration = configure(spec, { set });
-    const result = await checkConfiguration(
-      configuration,
-      searching(strategy, { keepGoing: true }),
-    );
-    expect(result).toMatchObject({ complete: true, states, transitions });
-    if (strategy === 'bfs') expect(result.depth).toBe(depth);
-    else expect(result.depth).toBeGreaterThanOrEqual(depth);
-  });
+  for (const strategy of ['bfs', 'dfs'] as const)
+    test(`by ${strategy}`, { tags: strategy === 'dfs' ? ['full'] : [] }, async () => {
+      const configuration = configure(spec, { set });
+      const result = await checkConfiguration(
+        configuration,
+        searching(strategy, { keepGoing: true }),
+      );
+      expect(result).toMatchObject({ complete: true, states, transitions });
+      if (strategy === 'bfs') expect(result.depth).toBe(depth);
+      else expect(result.depth).toBeGreaterThanOrEqual(depth);
+    });
 });

@@ -58,7 +58,9 @@ test.each<[string, Selector]>([
   expect(await search(selector)).toMatchObject({ states: 9, transitions: 8 });
 });
 
-test('a slow spelling is named with the fast one, although a bound runs more often', async () => {
+test('a slow spelling is named with the fast one, although a bound runs more often', {
+  tags: ['full'],
+}, async () => {
   const size = atMostOverall<SystemSubject<State>>(14, ({ net }) => net.bag.size);
   const selector: Selector = ({ net: { bag } }) => (bag.has(0) ? [...bag.keys()] : []);
   const { hotFunction, hotReason } = await search(selector, 14, { size });
