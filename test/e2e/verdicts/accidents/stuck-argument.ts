@@ -12,7 +12,7 @@ const rules = rulebook({ isFresh: (token: number, lowest: number) => token >= lo
 const store = system({
   name: 'store',
   rules,
-  // The default stands for a slip in the model: a grant does not raise the next token.
+  // With the default of 0, the model has a mistake: a grant does not raise the next token.
   parameters: { increment: integer(0, { from: 0, to: 1 }) },
   define: ({ increment }) =>
     behaviour(
