@@ -3,7 +3,7 @@
  * write to the frozen input. They forward every operation to the value, and wrap its parts only when these are read.
  */
 
-import { isCollection, isImmutable, isOrdered, isRecord, isSeq, Seq } from 'immutable';
+import { type Collection, isCollection, isImmutable, isOrdered, isRecord, isSeq } from 'immutable';
 import { DynamicVariable } from '../dynamic-variable.ts';
 import { describeValue, ignoringErrors } from '../errors.ts';
 import { mapChildren } from './map-children.ts';
@@ -170,7 +170,7 @@ class Watched implements ProxyHandler<object> {
     const { value: owner } = this;
     const { report } = this.#watcher;
     // Lists may be compared as strings, as `sort` does.
-    if (name === Symbol.toPrimitive && isCollection(owner) && !isOrdered(owner))
+    if (name === Symbol.toPrimitive && isUnordered(owner))
       return function convert(hint: string) {
         const misuse = () => ({
           what: `${describeValue(owner)} as a number`,
@@ -178,7 +178,7 @@ class Watched implements ProxyHandler<object> {
         });
         const isCorrected =
           hint === 'number' && report({ name: hint, owner, misuse, callee: convert });
-        return isCorrected ? Seq(owner).count() : String(owner);
+        return isCorrected ? owner.count() : String(owner);
       };
     if (!isUnknown(owner, name)) return undefined;
     return this.#watcher.watch(report({ name, owner, callee: this.get }));
@@ -316,6 +316,9 @@ class Watched implements ProxyHandler<object> {
     return write(this.value);
   }
 }
+
+const isUnordered = (value: object): value is Collection<unknown, unknown> =>
+  isCollection(value) && !isOrdered(value);
 
 const LOST_WRITE =
   'mutates its input. The input is frozen, so the write fails, but a catch or a library hides that. Copy every object that you change, and return the new value.';
