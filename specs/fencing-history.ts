@@ -1,4 +1,4 @@
-/** The history of the fencing protocol: who got the lock and who wrote, in order. */
+/** The model that `fencing` checks, with its history: who got the lock and who wrote, in order. */
 import { List, Set } from 'immutable';
 import { observe, type ProcessId } from '../checker/index.ts';
 import { fencing } from '../models/fencing.ts';
@@ -9,8 +9,13 @@ interface Access {
   readonly token: number;
 }
 
+interface Grant extends Access {
+  /** Whether it took the lock from another client before the end of that client's lease. */
+  readonly isEarly: boolean;
+}
+
 interface History {
-  readonly granted: List<Access>;
+  readonly granted: List<Grant>;
   readonly accepted: List<Access>;
   /** The tokens that clients gave up before they wrote, because of a message. */
   readonly givenUp: Set<number | null>;
@@ -20,13 +25,19 @@ interface History {
 
 /** The additions of one step to the history. */
 interface Event {
-  readonly granted?: readonly Access[];
+  readonly granted?: readonly Grant[];
   readonly accepted?: readonly Access[];
   readonly givenUp?: readonly (number | null)[];
   readonly crashed?: readonly ProcessId[];
 }
 
 const initial: History = { granted: List(), accepted: List(), givenUp: Set(), crashed: Set() };
+
+const isFault = (kind: string): boolean => kind === 'crash' || kind === 'restart';
+
+/** A storage may raise its token for a new holder before that one writes. It then still names the last writer, who has not written. */
+const isWrite = ({ granted, accepted }: History, access: Access): boolean =>
+  access.by !== accepted.last()?.by || includesAccess(granted, access);
 
 export const fencingWithHistory = observe(fencing, {
   initial,
@@ -36,14 +47,22 @@ export const fencingWithHistory = observe(fencing, {
       const givesUp = kind === 'deliver' && before.at === 'holding' && after.at === 'away';
       return givesUp ? { givenUp: [before.token] } : undefined;
     },
-    lockService: (_, { holder, token }, __, kind): Event | undefined =>
-      kind === 'deliver' ? { granted: [{ by: holder, token }] } : undefined,
-    storage: (_, { writer, token }, __, kind): Event | undefined =>
-      kind === 'deliver' ? { accepted: [{ by: writer, token }] } : undefined,
+    // A release or a renewal grants nothing, and the step that ends a lease may also hand the lock on.
+    lockService(before, { holder, token }, _, kind): Event | undefined {
+      const isNew = holder !== before.holder || token !== before.token;
+      if (!isNew || holder === null || isFault(kind)) return undefined;
+      const isEarly = before.holder !== null && before.holder !== holder && kind !== 'timer';
+      return { granted: [{ by: holder, token, isEarly }] };
+    },
+    storage(before, { writer, token }, _, kind): Event | undefined {
+      const isNew = writer !== before.writer || token !== before.token;
+      if (!isNew || writer === null || isFault(kind)) return undefined;
+      return { accepted: [{ by: writer, token }] };
+    },
   },
   record: (history, { granted = [], accepted = [], givenUp = [], crashed = [] }: Event) => ({
     granted: history.granted.concat(granted),
-    accepted: history.accepted.concat(accepted),
+    accepted: history.accepted.concat(accepted.filter((access) => isWrite(history, access))),
     givenUp: history.givenUp.union(givenUp),
     crashed: history.crashed.union(crashed),
   }),

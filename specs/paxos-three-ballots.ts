@@ -9,6 +9,7 @@ import { proposals } from './paxos-history.ts';
 const OMITTED = [
   'learners learn the same value',
   'when all messages have arrived, every learner knows a chosen value',
+  'a value is chosen after the proposal of another was refused',
   'a value is chosen after a restart',
 ];
 

@@ -1,6 +1,4 @@
 // A pass says something about faults only if a scope with faults is large enough for the property to fail.
-import { cpSync, mkdtempSync, readFileSync, symlinkSync, writeFileSync } from 'node:fs';
-import { join, resolve } from 'node:path';
 import { describe, expect, test } from 'vitest';
 import { configure } from '../../checker/language/spec/configuration.ts';
 import { scopesOf } from '../../checker/language/spec/scopes.ts';
@@ -9,24 +7,14 @@ import { fencingSpec } from '../../specs/fencing.ts';
 import { paxosSpec } from '../../specs/paxos.ts';
 import { raftSpec } from '../../specs/raft.ts';
 import { twoPhaseCommitSpec } from '../../specs/two-phase-commit.ts';
-import { folder, started } from '../unit/commands/cli/started.ts';
+import { checkIn, copyOfCatalogue, editModel } from './edited-catalogue.ts';
 import { violations } from './violations.ts';
 
 /** The results of a spec's properties in a scope, after a string in its model has been replaced. */
 async function propertiesWith(name: string, right: string, wrong: string, scope: string) {
-  const project = mkdtempSync(join(folder, 'project-'));
-  for (const shared of ['checker', 'node_modules'])
-    symlinkSync(resolve(shared), join(project, shared));
-  const model = `models/${name}.ts`;
-  for (const file of [
-    model,
-    `specs/${name}.ts`,
-    ...(name === 'raft' ? ['specs/raft-catch-up.ts'] : []),
-  ])
-    cpSync(file, join(project, file));
-  writeFileSync(join(project, model), readFileSync(model, 'utf8').replace(right, wrong));
-  const { out } = await started([name, '--scope', scope, '--format', 'json'], 'check', {}, project);
-  return JSON.parse(out).properties;
+  const project = copyOfCatalogue();
+  editModel(project, name, right, wrong);
+  return (await checkIn(project, name, scope)).properties;
 }
 
 describe.each<{ spec: Spec; scope: string; bugs: Record<string, string> }>([
@@ -105,11 +93,15 @@ test.each([
     wrong: 'reply.term <= server.term',
     name: 'followers have the entries that their leader counts as replicated',
   },
-])('raft-snapshots fails if its model has $wrong', async ({ right, wrong, name }) => {
-  expect(await propertiesWith('raft-snapshots', right, wrong, 'any network')).toContainEqual(
-    expect.objectContaining({ name, status: 'violated' }),
-  );
-});
+])(
+  'raft-snapshots fails if its model has $wrong',
+  { tags: ['full'] },
+  async ({ right, wrong, name }) => {
+    expect(await propertiesWith('raft-snapshots', right, wrong, 'any network')).toContainEqual(
+      expect.objectContaining({ name, status: 'violated' }),
+    );
+  },
+);
 
 // The bug loses a committed entry only after seven terms.
 test('a lemma of raft fails if a server acknowledges a stale request whose entries it has', async () => {

@@ -1,8 +1,6 @@
 // Variants can only replace rules. These bugs are edits of a model's source, as a user who copies it would make them.
-import { cpSync, mkdtempSync, readFileSync, symlinkSync, writeFileSync } from 'node:fs';
-import { join, resolve } from 'node:path';
 import { expect, test } from 'vitest';
-import { folder, started } from '../unit/commands/cli/started.ts';
+import { checkIn, copyOfCatalogue, editModel } from './edited-catalogue.ts';
 
 interface Bug {
   readonly spec: string;
@@ -199,23 +197,10 @@ const BUGS: readonly Bug[] = [
 test.each(BUGS)(
   'the check of $spec fails by $name',
   async ({ spec, model = spec, scope, right, wrong, name, status = 'violated' }) => {
-    const project = mkdtempSync(join(folder, 'project-'));
-    for (const linked of ['checker', 'node_modules', 'package.json'])
-      symlinkSync(resolve(linked), join(project, linked));
-    for (const copied of ['models', 'specs'])
-      cpSync(copied, join(project, copied), { recursive: true });
-    const file = join(project, 'models', `${model}.ts`);
-    const source = readFileSync(file, 'utf8');
-    expect(source).toContain(right);
-    writeFileSync(file, source.replace(right, wrong));
-
-    const { code, out } = await started(
-      [spec, '--workers=1', '--format=json', ...(scope ? ['--scope', scope] : [])],
-      'check',
-      {},
-      project,
-    );
-    expect(JSON.parse(out).properties).toContainEqual(expect.objectContaining({ name, status }));
+    const project = copyOfCatalogue();
+    editModel(project, model, right, wrong);
+    const { code, properties } = await checkIn(project, spec, scope);
+    expect(properties).toContainEqual(expect.objectContaining({ name, status }));
     expect(code).not.toBe(0);
   },
 );
