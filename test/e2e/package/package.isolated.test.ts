@@ -1,3 +1,4 @@
+import { spawnSync } from 'node:child_process';
 import { existsSync, readdirSync, readFileSync, rmSync, statSync } from 'node:fs';
 import { dirname, join } from 'node:path';
 import { expect, test } from 'vitest';
@@ -83,6 +84,27 @@ test('a classic comes with the traces of its variants', () => {
   expect(readdirSync(join(FIRST, 'counterexamples/fencing')).sort()).toEqual(expected.sort());
   for (const path of expected.map((name) => `counterexamples/fencing/${name}`))
     expect(readFileSync(join(FIRST, path), 'utf8')).toBe(readFileSync(path, 'utf8'));
+});
+
+test('a broken Raft fails, as an example and as a copy beside it', { timeout: 120_000 }, () => {
+  const electsAnyone = (path: string) => {
+    const source = readFileSync(join(FIRST, path), 'utf8');
+    written('new/first', { [path]: source.replace('count * 2 > servers', 'count > 0') });
+  };
+  const shell = (line: string) => spawnSync('bash', ['-ec', line], { cwd: FIRST }).status;
+  const check = (name: string) =>
+    shell(
+      `node_modules/.bin/holds check ${name} --scope 'a long log' --property 'Election Safety'`,
+    );
+  const page = readFileSync('docs/how-to/changing-a-model-of-the-catalogue.md', 'utf8');
+  const [, recipe = ''] = /^## Keeping the original too$.*?^```bash\n(.*?)^```$/ms.exec(page) ?? [];
+
+  done(FIRST, 'npx holds init --example raft');
+  expect(shell(recipe)).toBe(0);
+  electsAnyone('models/my-raft.ts');
+  expect([check('my-raft'), check('raft')]).toEqual([1, 0]);
+  electsAnyone('models/raft.ts');
+  expect(check('raft')).toBe(1);
 });
 
 test('with NODE_ENV=production, a clone still installs the packages that it needs', () => {

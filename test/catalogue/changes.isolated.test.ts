@@ -1,0 +1,61 @@
+// A spec must accept correct changes of its model, and reject mistakes. `changes.nightly.test.ts` has the slower checks.
+import { execFileSync } from 'node:child_process';
+import { readFileSync, writeFileSync } from 'node:fs';
+import { join, resolve } from 'node:path';
+import { expect, test } from 'vitest';
+import { CLASSICS, checkIn, copyOfCatalogue, deleteLemmas } from './edited-catalogue.ts';
+
+test.each([
+  [
+    'lost-acknowledgement',
+    'two-phase-commit-progress',
+    'the coordinator gets every acknowledgement that it awaits',
+  ],
+  [
+    'silent-empty-replica',
+    'observed-remove-set-progress',
+    'in the end all replicas have the same elements',
+  ],
+])('the mistake %s fails %s', async (patch, spec, property) => {
+  expect(await checkIn(copyOfCatalogue(patch), spec)).toMatchObject({
+    code: 1,
+    violated: [property],
+  });
+});
+
+test('a commit in a separate action breaks no lemma of raft', async () => {
+  const project = copyOfCatalogue('raft-separate-commit');
+  expect(await checkIn(project, 'raft', 'a long log')).toMatchObject({ code: 0, outcome: 'holds' });
+});
+
+test('releasing the lock breaks a lemma, but no guarantee', async () => {
+  const project = copyOfCatalogue('fencing-release');
+  const check = () => checkIn(project, 'fencing', 'a client is paused');
+  expect((await check()).violated).toEqual(['a holder loses the lock only when its lease ends']);
+  deleteLemmas(project);
+  expect(await check()).toMatchObject({ code: 0, outcome: 'holds' });
+});
+
+test('the example of the manual is that release', () => {
+  const page = readFileSync('docs/how-to/changing-a-model-of-the-catalogue.md', 'utf8');
+  const patch = readFileSync('test/catalogue/changes/fencing-release.patch', 'utf8');
+  const changedLines = /^[+-] .*/gm;
+  const [block = ''] = /^```patch$.*?^```$/ms.exec(page) ?? [];
+  expect(block.match(changedLines)).toEqual(patch.match(changedLines));
+});
+
+test('the classics compile without their lemmas', { tags: ['full'], timeout: 120_000 }, () => {
+  const project = copyOfCatalogue();
+  deleteLemmas(project);
+  const files = CLASSICS.map((name) => `specs/${name}.ts`);
+  for (const file of files)
+    expect(readFileSync(join(project, file), 'utf8')).not.toMatch(/lemmas\b.*[,;]$|lemmaVariants/m);
+  const config = { extends: resolve('tsconfig.json'), include: files };
+  writeFileSync(join(project, 'tsconfig.json'), JSON.stringify(config));
+  const compile = () =>
+    execFileSync(resolve('node_modules/.bin/tsc'), ['--checkers', '1'], {
+      cwd: project,
+      encoding: 'utf8',
+    });
+  expect(compile()).toBe('');
+});
