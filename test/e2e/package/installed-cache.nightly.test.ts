@@ -141,6 +141,8 @@ test('a spec that is a link is read again if the link changes', async () => {
 });
 
 test('a package is read again if it is upgraded, or if a nearer one is installed', async () => {
+  // To a first run, creating this folder looks as if a nearer package had just been deleted, so it would cache nothing.
+  mkdirSync(inProject('node_modules/.cache'));
   writePackage('../node_modules/dep', `'old'`);
   specIs('dep');
   await expectCached();
