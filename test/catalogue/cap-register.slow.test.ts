@@ -20,6 +20,7 @@ async function extent(spec: Spec, name: string, mode: string): Promise<string> {
 }
 
 test('no mode is both linearizable and available under a partition', {
+  tags: ['full'],
   timeout: 120_000,
 }, async () => {
   const rows: (readonly string[])[] = [];

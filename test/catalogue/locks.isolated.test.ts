@@ -39,7 +39,9 @@ async function excludes(set: Settings): Promise<string | undefined> {
   return properties.find(({ name }) => name === 'critical sections exclude each other')?.status;
 }
 
-test('the least sufficient margin is four times the drift and one tick', async () => {
+test('the least sufficient margin is four times the drift and one tick', {
+  tags: ['full'],
+}, async () => {
   expect(await excludes({ drift: 0, expiry: 2, margin: 1 })).toBe('holds');
   expect(await excludes({ drift: 0, expiry: 2, margin: 0 })).toBe('violated');
   expect(await excludes({ drift: 1, expiry: 6, margin: 5 })).toBe('holds');

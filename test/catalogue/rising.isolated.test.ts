@@ -24,7 +24,7 @@ test('with rising terms, votes can be split for ever', { tags: ['full'] }, async
   expect(result.properties[0]).toMatchObject({ status: 'violated', rises: { term: 1 } });
 });
 
-test('with bounded terms, the election of a leader is undecided', async () => {
+test('with bounded terms, the election of a leader is undecided', { tags: ['full'] }, async () => {
   const absolute = configure(raftProgressSpec, { variant: 'split-votes', set: { rising: false } });
   const result = await checkConfiguration(absolute, searching('bfs'));
   expect(result).toMatchObject({ outcome: 'inconclusive', complete: true });
@@ -34,7 +34,9 @@ test('with bounded terms, the election of a leader is undecided', async () => {
   });
 });
 
-test('with rising ballots, two proposers can duel for ever, and a single one decides', async () => {
+test('with rising ballots, two proposers can duel for ever, and a single one decides', {
+  tags: ['full'],
+}, async () => {
   const duel = await checkConfiguration(
     configure(paxosProgressSpec, { variant: 'duelling-proposers' }),
     searching('bfs'),
@@ -91,7 +93,7 @@ describe('Raft has the same verdicts with rising and with bounded terms', () => 
     expect(statuses).toEqual([expected, expected]);
   });
 
-  test('and agrees with the reference engine', async () => {
+  test('and agrees with the reference engine', { tags: ['full'] }, async () => {
     const settings = { servers: 2, inFlight: 1, crash: 0, maxLog: 0 };
     const configuration = configure(small, { set: settings });
     const findings = exploreShifted(configuration);
