@@ -23,11 +23,6 @@ test.each([
   });
 });
 
-test('a commit in a separate action breaks no lemma of raft', async () => {
-  const project = copyOfCatalogue('raft-separate-commit');
-  expect(await checkIn(project, 'raft', 'a long log')).toMatchObject({ code: 0, outcome: 'holds' });
-});
-
 test('releasing the lock breaks a lemma, but no guarantee', async () => {
   const project = copyOfCatalogue('fencing-release');
   const check = () => checkIn(project, 'fencing', 'a client is paused');

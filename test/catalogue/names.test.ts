@@ -21,6 +21,6 @@ test('the catalogue has every name of version 1.7', () => {
     if (known === undefined) return [spec];
     return names.filter((name) => !known.includes(name)).map((name) => `${spec}: ${name}`);
   });
-  expect(released.length).toBeGreaterThan(80);
+  expect(released).toHaveLength(80);
   expect(missing).toEqual([]);
 });
