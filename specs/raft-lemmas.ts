@@ -17,11 +17,14 @@ import {
   someStep,
   stepInvariant,
 } from '../checker/index.ts';
-import { type Log, Term } from '../models/raft.ts';
+import { type Log, type Server, Term } from '../models/raft.ts';
 import { acknowledges, catchesUp } from './raft-catch-up.ts';
 import { beginsWith, lastShared, logText, type raftWithHistory } from './raft-history.ts';
 
 const lastTermOf = (log: Log): Term => log.last()?.term ?? Term.none;
+
+const hasCommittedAll = ({ role, log, commitIndex }: Server): boolean =>
+  role === 'leader' && commitIndex > 0 && commitIndex === log.size;
 
 export const lemmas: readonly Property<SubjectOf<typeof raftWithHistory>>[] = [
   // The state according to figure 2.
@@ -218,6 +221,15 @@ export const lemmas: readonly Property<SubjectOf<typeof raftWithHistory>>[] = [
   reachable(
     'a server alone leads',
     ({ server }) => server.size === 1 && server.every(({ role }) => role === 'leader'),
+  ),
+  // A leader that commits too late, for example only when it appends the next entry, still reaches the other witnesses.
+  reachable(
+    'a server alone commits its whole log',
+    ({ server }) => server.size === 1 && server.every(hasCommittedAll),
+  ),
+  reachable(
+    'a leader with followers commits its whole log',
+    ({ server }) => server.size > 1 && server.some(hasCommittedAll),
   ),
   reachable(
     'an entry is committed while one server does not have it',
