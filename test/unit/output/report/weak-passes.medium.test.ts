@@ -97,3 +97,10 @@ test('a shortened checklist starts with the labelled properties, and keeps the m
   });
   expect(text).toMatch(/field ✓ Last: p29 ✓ p0 .*\* . quiet .*✓ \d+ more properties/);
 });
+
+test('a checklist that is still too long counts the marked properties apart', async () => {
+  const [small, quiet] = misspelt.properties;
+  const marked = Array.from({ length: 30 }, (_, index) => ({ ...quiet!, name: `q${index}` }));
+  const { text } = await check({ ...misspelt, properties: [small!, ...marked] });
+  expect(text).toMatch(/✓ small \* ✓ q0 \* ✓ 29 more properties .*\* Not checked with/);
+});
