@@ -23,8 +23,9 @@ import { beginsWith, lastShared, logText, type raftWithHistory } from './raft-hi
 
 const lastTermOf = (log: Log): Term => log.last()?.term ?? Term.none;
 
-const hasCommittedAll = ({ role, log, commitIndex }: Server): boolean =>
-  role === 'leader' && commitIndex > 0 && commitIndex === log.size;
+/** The last entry must be the leader's own, because a new leader may inherit a committed log. */
+const hasCommittedAll = ({ role, term, log, commitIndex }: Server): boolean =>
+  role === 'leader' && lastTermOf(log) === term && commitIndex === log.size;
 
 export const lemmas: readonly Property<SubjectOf<typeof raftWithHistory>>[] = [
   // The state according to figure 2.
