@@ -162,7 +162,7 @@ test.each(['', '--all --update'])('a pass of check %s counts no cells', async (o
   const line = `check ${proved.name} ${options}`.trim().split(' ');
   const { code, out, err } = await run(line, [proved], { isTerminal: true });
   expect(code).toBe(0);
-  expect(out + err).toContain('pair proof');
+  expect(out).toMatch(/pair proof|proof for any network/);
   expect(out + err).not.toMatch(/\d cell/);
 });
 
