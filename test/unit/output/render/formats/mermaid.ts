@@ -2,6 +2,7 @@ import { readFileSync } from 'node:fs';
 import { runInThisContext } from 'node:vm';
 
 interface Mermaid {
+  initialize(settings: object): void;
   parse(text: string): Promise<{ readonly diagramType: string }>;
   readonly mermaidAPI: {
     getDiagramFromText(text: string): Promise<{
@@ -14,6 +15,8 @@ interface Mermaid {
 export const mermaid: Mermaid = runInThisContext(
   `${readFileSync('node_modules/@mermaid-js/tiny/dist/mermaid.tiny.js', 'utf8')}; mermaid`,
 );
+// Until this call or the first `parse`, Mermaid knows no type of diagram.
+mermaid.initialize({});
 
 /**
  * The type of a diagram. @throws Error if Mermaid cannot parse it. Adds an explicit `nowrap` to texts: without it Mermaid copies its whole
