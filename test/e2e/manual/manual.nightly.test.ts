@@ -3,7 +3,15 @@
  * output with the pages.
  */
 import { execFileSync, spawn } from 'node:child_process';
-import { cpSync, existsSync, mkdirSync, rmSync, symlinkSync, writeFileSync } from 'node:fs';
+import {
+  cpSync,
+  existsSync,
+  mkdirSync,
+  rmSync,
+  symlinkSync,
+  unlinkSync,
+  writeFileSync,
+} from 'node:fs';
 import { basename, dirname, join } from 'node:path';
 import { beforeAll, expect, test } from 'vitest';
 import {
@@ -143,6 +151,8 @@ async function expectToRun(command: Command, project: string): Promise<void> {
   // Unlike in `docs.slow.test.ts`, this includes the warnings of branch coverage.
   const line = isStrictPass(command) ? withOption(command.line, '--strict') : command.line;
   if (line === 'npx holds init') rmSync(join(project, 'specs/lock-server.ts'));
+  // `npm ci` would follow the link, and delete the packages that the readers of all pages share.
+  if (line.startsWith('npm ci')) unlinkSync(join(project, 'node_modules'));
   // A sentence about the comparison assumes that there are committed results.
   if (isInProse && line.endsWith(' --all')) await ran(`${line} --update`, project);
   if (line.includes('--changed')) commitAll(project);
