@@ -38,7 +38,8 @@ const rules = rulebook({
   canAbort: (participants: Participants) => !participants.includes('committed'),
 });
 
-const participantsOf = (ids: readonly ProcessId[]) =>
+/** @param commitsFrom the standings in which a participant may commit */
+const participantsOf = (ids: readonly ProcessId[], commitsFrom: readonly Standing[]) =>
   behaviour<Transaction>(
     { participants: Map(ids.map((id): [ProcessId, Standing] => [id, 'working'])) },
     {
@@ -52,8 +53,10 @@ const participantsOf = (ids: readonly ProcessId[]) =>
       commit: forEach(
         ids,
         ({ participants }, self) =>
-          participants.get(self) === 'prepared' &&
-          rules.canCommit(participants) && { participants: participants.set(self, 'committed') },
+          commitsFrom.some((standing) => standing === participants.get(self)) &&
+          rules.canCommit(participants.set(self, 'prepared')) && {
+            participants: participants.set(self, 'committed'),
+          },
       ),
       abort: forEach(ids, ({ participants }, self) => {
         const standing = participants.get(self);
@@ -65,9 +68,18 @@ const participantsOf = (ids: readonly ProcessId[]) =>
     },
   );
 
-export const transactionCommit = system({
-  name: 'transaction-commit',
-  parameters: { participants: integer(7, { from: 1, to: 12 }) },
-  rules,
-  define: ({ participants }) => participantsOf(processes('participant', participants)),
-});
+const committingFrom = (...standings: readonly Standing[]) =>
+  system({
+    name: 'transaction-commit',
+    parameters: { participants: integer(7, { from: 1, to: 12 }) },
+    rules,
+    define: ({ participants }) => participantsOf(processes('participant', participants), standings),
+  });
+
+export const transactionCommit = committingFrom('prepared');
+
+/**
+ * The same problem, but the last participant to vote may prepare and commit in one step. Real protocols do so with a last agent, and with
+ * the one-phase commit of XA.
+ */
+export const transactionCommitWithLastAgent = committingFrom('prepared', 'working');
