@@ -15,6 +15,7 @@ test.each([
   ['paxos-skipped-ballots', 'paxos'],
   ['two-phase-commit-presumed-abort', 'two-phase-commit'],
   ['two-phase-commit-read-only', 'two-phase-commit'],
+  ['two-phase-commit-last-agent', 'two-phase-commit'],
   ['fencing-renewal', 'fencing'],
   ['fencing-hand-over', 'fencing'],
 ])('%s holds without the lemmas', async (patch, spec) => {
