@@ -38,8 +38,7 @@ const rules = rulebook({
   canAbort: (participants: Participants) => !participants.includes('committed'),
 });
 
-/** @param commitsFrom the standings in which a participant may commit */
-const participantsOf = (ids: readonly ProcessId[], commitsFrom: readonly Standing[]) =>
+const participantsOf = (ids: readonly ProcessId[], hasLastAgent: boolean) =>
   behaviour<Transaction>(
     { participants: Map(ids.map((id): [ProcessId, Standing] => [id, 'working'])) },
     {
@@ -50,14 +49,14 @@ const participantsOf = (ids: readonly ProcessId[], commitsFrom: readonly Standin
             participants: participants.set(self, 'prepared'),
           },
       ),
-      commit: forEach(
-        ids,
-        ({ participants }, self) =>
-          commitsFrom.some((standing) => standing === participants.get(self)) &&
-          rules.canCommit(participants.set(self, 'prepared')) && {
-            participants: participants.set(self, 'committed'),
-          },
-      ),
+      commit: forEach(ids, ({ participants }, self) => {
+        const preparesNow = hasLastAgent && participants.get(self) === 'working';
+        const voted = preparesNow ? participants.set(self, 'prepared') : participants;
+        return (
+          voted.get(self) === 'prepared' &&
+          rules.canCommit(voted) && { participants: participants.set(self, 'committed') }
+        );
+      }),
       abort: forEach(ids, ({ participants }, self) => {
         const standing = participants.get(self);
         return (
@@ -68,18 +67,19 @@ const participantsOf = (ids: readonly ProcessId[], commitsFrom: readonly Standin
     },
   );
 
-const committingFrom = (...standings: readonly Standing[]) =>
+const problem = ({ hasLastAgent }: { readonly hasLastAgent: boolean }) =>
   system({
     name: 'transaction-commit',
     parameters: { participants: integer(7, { from: 1, to: 12 }) },
     rules,
-    define: ({ participants }) => participantsOf(processes('participant', participants), standings),
+    define: ({ participants }) =>
+      participantsOf(processes('participant', participants), hasLastAgent),
   });
 
-export const transactionCommit = committingFrom('prepared');
+export const transactionCommit = problem({ hasLastAgent: false });
 
 /**
  * The same problem, but the last participant to vote may prepare and commit in one step. Real protocols do so with a last agent, and with
  * the one-phase commit of XA.
  */
-export const transactionCommitWithLastAgent = committingFrom('prepared', 'working');
+export const transactionCommitWithLastAgent = problem({ hasLastAgent: true });

@@ -31,6 +31,15 @@ test('releasing the lock breaks a lemma, but no guarantee', async () => {
   expect(await check()).toMatchObject({ code: 0, outcome: 'holds' });
 });
 
+test('a last agent, which never prepares, refines transaction commit', async () => {
+  const project = copyOfCatalogue('two-phase-commit-last-agent');
+  deleteLemmas(project);
+  const { properties } = await checkIn(project, 'two-phase-commit', 'three participants');
+  expect(properties).toContainEqual(
+    expect.objectContaining({ name: 'it does only what transaction commit does', status: 'holds' }),
+  );
+});
+
 test('the example of the manual is that release', () => {
   const page = readFileSync('docs/how-to/changing-a-model-of-the-catalogue.md', 'utf8');
   const patch = readFileSync('test/catalogue/changes/fencing-release.patch', 'utf8');
