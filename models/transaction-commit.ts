@@ -38,7 +38,7 @@ const rules = rulebook({
   canAbort: (participants: Participants) => !participants.includes('committed'),
 });
 
-const participantsOf = (ids: readonly ProcessId[], hasLastAgent: boolean) =>
+const participantsOf = (ids: readonly ProcessId[]) =>
   behaviour<Transaction>(
     { participants: Map(ids.map((id): [ProcessId, Standing] => [id, 'working'])) },
     {
@@ -49,14 +49,12 @@ const participantsOf = (ids: readonly ProcessId[], hasLastAgent: boolean) =>
             participants: participants.set(self, 'prepared'),
           },
       ),
-      commit: forEach(ids, ({ participants }, self) => {
-        const preparesNow = hasLastAgent && participants.get(self) === 'working';
-        const voted = preparesNow ? participants.set(self, 'prepared') : participants;
-        return (
-          voted.get(self) === 'prepared' &&
-          rules.canCommit(voted) && { participants: participants.set(self, 'committed') }
-        );
-      }),
+      commit: forEach(
+        ids,
+        ({ participants }, self) =>
+          participants.get(self) === 'prepared' &&
+          rules.canCommit(participants) && { participants: participants.set(self, 'committed') },
+      ),
       abort: forEach(ids, ({ participants }, self) => {
         const standing = participants.get(self);
         return (
@@ -67,19 +65,36 @@ const participantsOf = (ids: readonly ProcessId[], hasLastAgent: boolean) =>
     },
   );
 
-const problem = ({ hasLastAgent }: { readonly hasLastAgent: boolean }) =>
-  system({
-    name: 'transaction-commit',
-    parameters: { participants: integer(7, { from: 1, to: 12 }) },
-    rules,
-    define: ({ participants }) =>
-      participantsOf(processes('participant', participants), hasLastAgent),
-  });
+const parameters = { participants: integer(7, { from: 1, to: 12 }) };
 
-export const transactionCommit = problem({ hasLastAgent: false });
+export const transactionCommit = system({
+  name: 'transaction-commit',
+  parameters,
+  rules,
+  define: ({ participants }) => participantsOf(processes('participant', participants)),
+});
 
 /**
  * The same problem, but the last participant to vote may prepare and commit in one step. Real protocols do so with a last agent, and with
  * the one-phase commit of XA.
  */
-export const transactionCommitWithLastAgent = problem({ hasLastAgent: true });
+export const transactionCommitWithLastAgent = system({
+  name: 'transaction-commit',
+  parameters,
+  rules,
+  define({ participants: count }) {
+    const ids = processes('participant', count);
+    const { initial, actions } = participantsOf(ids);
+    return behaviour<Transaction>(initial, {
+      ...actions,
+      commitInOnePhase: forEach(
+        ids,
+        ({ participants }, self) =>
+          rules.canPrepare(participants.get(self)) &&
+          rules.canCommit(participants.set(self, 'prepared')) && {
+            participants: participants.set(self, 'committed'),
+          },
+      ),
+    });
+  },
+});
