@@ -163,6 +163,7 @@ test('an error of Holds itself: 70, with its stack', async () => {
   const { code, out, err } = await run(['check', 'room'], [roomSpec], { check });
   expect({ code, out }).toEqual({ code: 70, out: '' });
   expect(err).toContain(`This is a bug in Holds ${packageVersion()}.`);
+  expect(err).toContain('Please report it as docs/contributing.md describes');
   expect(err).toContain('RangeError: index 12 out of range\n    at ');
 });
 
