@@ -4,7 +4,6 @@ import { sumOf } from '../language/collections.ts';
 import type { Configuration } from '../language/spec/configuration.ts';
 import type { CheckReport } from '../output/report/outcome.ts';
 import { checkConfiguration } from '../search/check.ts';
-import { violates } from '../search/combined-result.ts';
 import {
   type CheckResult,
   RESULT_NOT_NEEDED,
@@ -12,10 +11,11 @@ import {
   type SearchOptions,
 } from '../search/engine/result.ts';
 import { searchFor } from '../search/engine/search-for.ts';
+import type { SearchRunner } from '../search/engine/search-runner.ts';
 import { Deadline } from '../search/limits/deadline.ts';
 import { limitsAfter } from '../search/limits/stopwatch.ts';
-import { combineScopeResults } from '../search/scope-results.ts';
-import type { SearchRunner } from '../search/search-runner.ts';
+import { violates } from '../search/results/combined-result.ts';
+import { combineScopeResults } from '../search/results/scope-results.ts';
 import { startAll } from './batch.ts';
 import { excuseUnusedCode, refuteVacuity, type VariantSource } from './caught-variants.ts';
 

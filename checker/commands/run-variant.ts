@@ -13,14 +13,14 @@ import { areEqualJson } from '../language/values/canonical.ts';
 import type { VariantCheck } from '../output/report/details.ts';
 import { type CheckReport, failureToShow, isFailed } from '../output/report/outcome.ts';
 import { accepts, chooseSearch } from '../search/check.ts';
-import { combineProperties, violates } from '../search/combined-result.ts';
+import { findViolatedScope } from '../search/confirmation/violation-replay.ts';
 import { isSymbolic } from '../search/engine/kind-traits.ts';
 import type { CheckResult, SearchLimits, Stop } from '../search/engine/result.ts';
 import { Deadline } from '../search/limits/deadline.ts';
 import { runAttributed } from '../search/limits/running-call.ts';
 import { limitsAfter } from '../search/limits/stopwatch.ts';
+import { combineProperties, violates } from '../search/results/combined-result.ts';
 import type { Trace } from '../search/trace/trace.ts';
-import { findViolatedScope } from '../search/violation-replay.ts';
 
 /** Every control search begins with one of this size, so that all commands reject the variants that the cheapest one rejects. */
 const BRIEF_CONTROL = { states: 2_000, otherUnits: 50 };

@@ -13,8 +13,8 @@ import {
 import type { ProtocolSubject } from '../../checker/language/model/subject.ts';
 import { configure } from '../../checker/language/spec/configuration.ts';
 import { checkConfiguration } from '../../checker/search/check.ts';
-import { combineResults } from '../../checker/search/combined-result.ts';
 import type { CheckResult } from '../../checker/search/engine/result.ts';
+import { combineResults } from '../../checker/search/results/combined-result.ts';
 import { createRandomSource, type RandomSource, times } from './fuzz/random-source.ts';
 import { searching } from './reference/agreement.ts';
 

@@ -1,10 +1,10 @@
 import { ModelError } from '../../language/errors.ts';
+import { withCallsAllowed } from '../../language/purity/forbidden-calls.ts';
 import {
   replaceClockFunctions,
   replaceClockObjects,
 } from '../../language/sources/clock-functions.ts';
 import { replaceRandomFunctions } from '../../language/sources/random-functions.ts';
-import { withCallsAllowed } from '../../language/values/forbidden-calls.ts';
 import { releaseStorages } from './async-context.ts';
 import { blockIo, replaceFetch } from './blocked-io.ts';
 import { isReplaced, replaceIn, replaceProperty } from './patch.ts';

@@ -5,8 +5,8 @@
 
 import { ModelError } from '../../language/errors.ts';
 import { callerLocation } from '../../language/findings/stack.ts';
+import { withCallsAllowed } from '../../language/purity/forbidden-calls.ts';
 import { providers } from '../../language/sources/sources.ts';
-import { withCallsAllowed } from '../../language/values/forbidden-calls.ts';
 import {
   abandonedRuntime,
   abandonRecentCode,

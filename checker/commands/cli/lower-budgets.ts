@@ -1,6 +1,6 @@
 /**
  * In a synchronous network, bystanders must keep taking steps, so a shortest counterexample spends its spare faults on silencing them.
- * `search/fewer-faults.ts` removes only faults that save no steps. This looks for a longer trace without them, with the very settings that
+ * `search/state-search/fewer-faults.ts` removes only faults that save no steps. This looks for a longer trace without them, with the very settings that
  * the report then prints.
  */
 
@@ -15,9 +15,9 @@ import { type CheckReport, failureToShow, type LowerBudgets } from '../../output
 import { chooseSearch } from '../../search/check.ts';
 import type { PropertyResult } from '../../search/engine/result.ts';
 import { searchFor } from '../../search/engine/search-for.ts';
-import { faultsIn } from '../../search/fewer-faults.ts';
 import { limitsAfter, startStopwatch } from '../../search/limits/stopwatch.ts';
 import { isWitness } from '../../search/semantics/evaluate-predicate.ts';
+import { faultsIn } from '../../search/state-search/fewer-faults.ts';
 import type { CheckRequest } from './request.ts';
 import { buildScopes, type CommandContext, interruptible } from './search-scopes.ts';
 import type { SearchSession } from './search-variant.ts';

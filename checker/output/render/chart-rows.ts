@@ -1,7 +1,7 @@
 /** Builds and measures the rows of a message sequence chart, one for each step, so that the layout can position them. */
 
-import type { DisplayStep } from '../../search/trace/display-steps.ts';
-import { linesOf, textsOf } from '../../search/trace/step-lines.ts';
+import type { DisplayStep } from '../display/display-steps.ts';
+import { linesOf, textsOf } from '../display/step-lines.ts';
 import { abstractStyle, CHANGE, READ, SHARED, stepStyle, TITLE } from './chart-style.ts';
 import { type BoxStyle, INSET, outerHeight } from './diagram.ts';
 import {

@@ -5,9 +5,9 @@
 
 import { withThrowingStep } from '../../search/trace/causes/throwing-step.ts';
 import { tornWriteAdvice } from '../../search/trace/causes/torn-writes.ts';
-import { displayStepsOf, lanesOf } from '../../search/trace/display-steps.ts';
 import { describeFairness, reasonSummary } from '../../search/trace/phrases.ts';
 import type { Trace } from '../../search/trace/trace.ts';
+import { displayStepsOf, lanesOf } from '../display/display-steps.ts';
 import { storyOf } from './adversary-story.ts';
 import {
   FAIRNESS,

@@ -1,8 +1,8 @@
 import { sumOf } from '../../language/collections.ts';
 import { InternalError } from '../../language/errors.ts';
-import { totalsOf } from '../combined-result.ts';
 import { mergeObservations, withObservationsOf } from '../engine/observations.ts';
 import type { CheckResult } from '../engine/result.ts';
+import { totalsOf } from '../results/combined-result.ts';
 import { outcomeOf } from '../verdict.ts';
 
 /** Clears the detailed statistics, which would describe one round and say little about the state space. */

@@ -1,14 +1,14 @@
 /** Guided search looks for deep bugs in a series of independent, bounded searches of states: its rounds. */
 
 import type { Configuration } from '../../language/spec/configuration.ts';
-import { violates } from '../combined-result.ts';
 import { purposeOf } from '../engine/purposes.ts';
 import type { GuidedResult, SearchOptions } from '../engine/result.ts';
 import { searchFor } from '../engine/search-for.ts';
 import { isPartial } from '../engine/strategies.ts';
 import { limitsAfter, startStopwatch } from '../limits/stopwatch.ts';
+import { violates } from '../results/combined-result.ts';
 import { checkWith, type SearchKind } from '../search-kind.ts';
-import { stateSearch } from '../state-search.ts';
+import { stateSearch } from '../state-search/state-search.ts';
 import { combineRounds, ENDED_BY_VIOLATION } from './combine-rounds.ts';
 import { optionsOfRound } from './portfolio.ts';
 import { searchInRounds } from './rounds.ts';

@@ -5,7 +5,6 @@
 
 import { sumOf } from '../../language/collections.ts';
 import type { Configuration } from '../../language/spec/configuration.ts';
-import { violates } from '../combined-result.ts';
 import { purposeOf } from '../engine/purposes.ts';
 import {
   type CheckResult,
@@ -15,8 +14,9 @@ import {
   type Stop,
 } from '../engine/result.ts';
 import { searchFor } from '../engine/search-for.ts';
+import type { SearchRunner } from '../engine/search-runner.ts';
 import { limitsAfter } from '../limits/stopwatch.ts';
-import type { SearchRunner } from '../search-runner.ts';
+import { violates } from '../results/combined-result.ts';
 import { combineRounds } from './combine-rounds.ts';
 import { roundAt } from './portfolio.ts';
 import { RoundClock } from './round-clock.ts';

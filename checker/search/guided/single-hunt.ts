@@ -1,7 +1,6 @@
 /** One hunt: a few rounds of guided search. It is a search of its own, so that another process can run it. */
 
 import type { Configuration } from '../../language/spec/configuration.ts';
-import { violates } from '../combined-result.ts';
 import {
   type EngineResult,
   emptyStatistics,
@@ -9,9 +8,10 @@ import {
   type SearchOptions,
 } from '../engine/result.ts';
 import { limitsAfter, startStopwatch } from '../limits/stopwatch.ts';
+import { violates } from '../results/combined-result.ts';
 import type { SearchKind } from '../search-kind.ts';
 import { isWitness } from '../semantics/evaluate-predicate.ts';
-import { stateSearch } from '../state-search.ts';
+import { stateSearch } from '../state-search/state-search.ts';
 import { roundsOfHunt } from './portfolio.ts';
 
 export const singleHunt: SearchKind<EngineResult> = { ...stateSearch, search };

@@ -9,8 +9,8 @@ import type { Selection } from '../../language/spec/selection.ts';
 import type { Spec } from '../../language/spec/spec.ts';
 import type { CheckResult, SearchOptions } from '../engine/result.ts';
 import { searchFor } from '../engine/search-for.ts';
+import type { SearchRunner } from '../engine/search-runner.ts';
 import { runAttributed } from '../limits/running-call.ts';
-import type { SearchRunner } from '../search-runner.ts';
 import { validateInitialStates } from '../semantics/configured-system.ts';
 
 /** The model of a trial: that of a spec, of one of its variants, or a mutant. */

@@ -7,7 +7,7 @@ import { createColours } from '../../../checker/output/report/colours.ts';
 import { terminalReport } from '../../../checker/output/report/terminal.ts';
 import { checkConfiguration } from '../../../checker/search/check.ts';
 import { checkDeadline, Deadline } from '../../../checker/search/limits/deadline.ts';
-import { combineScopeResults } from '../../../checker/search/scope-results.ts';
+import { combineScopeResults } from '../../../checker/search/results/scope-results.ts';
 import { replayTrace } from '../../../checker/search/trace/replay.ts';
 import { searching } from '../../oracles/reference/agreement.ts';
 

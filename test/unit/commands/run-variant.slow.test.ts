@@ -1,7 +1,7 @@
 import { expect, test } from 'vitest';
 import { behaviour, integer, invariant, rulebook, spec, system } from '../../../checker/index.ts';
 import { checkConfiguration } from '../../../checker/search/check.ts';
-import type { SearchRunner } from '../../../checker/search/search-runner.ts';
+import type { SearchRunner } from '../../../checker/search/engine/search-runner.ts';
 import { run } from './cli/fake-io.ts';
 
 const rules = rulebook({ stepOf: (): number => 1 });

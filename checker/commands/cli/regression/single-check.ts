@@ -10,7 +10,7 @@ import { withSources } from '../../../output/render/formats/source-locator.ts';
 import { checkCommand } from '../../../output/report/check-command.ts';
 import { expectationOf, failureToShow } from '../../../output/report/outcome.ts';
 import type { Regression } from '../../../output/report/regression.ts';
-import { violates } from '../../../search/combined-result.ts';
+import { violates } from '../../../search/results/combined-result.ts';
 import type { Files } from '../../io/files.ts';
 import { compareFiles, traceEquivalence } from '../../result-files/compare-files.ts';
 import { readCommittedTrace, traceFiles } from '../../result-files/counterexample-files.ts';

@@ -8,8 +8,8 @@ import { filterEntries, getOrCreate } from '../../../language/collections.ts';
 import { ignoringErrors } from '../../../language/errors.ts';
 import { isObject } from '../../../language/validators.ts';
 import { withScopes } from '../../../search/reflection/closure-inspection.ts';
-import { isObjectOrFunction } from '../../../search/reflection/constants-in-scope.ts';
 import { isPackageFunction } from '../../../search/reflection/function-location.ts';
+import { isObjectOrFunction } from '../../../search/reflection/functions-in.ts';
 import { hiddenContents, isProxy } from '../../../search/reflection/hidden-contents.ts';
 
 /** The parts that stand for an object in a digest; undefined unless it is a schema of Zod, or a package's object with nothing but data. */

@@ -1,9 +1,9 @@
 import { mergeWith } from 'immutable';
 import { escapeInvisible } from '../../../language/values/escape.ts';
 import { describeEvent } from '../../../search/semantics/transition-text.ts';
-import { type DisplayStep, displayStepsOf } from '../../../search/trace/display-steps.ts';
-import { briefLinesOf } from '../../../search/trace/step-lines.ts';
 import type { Trace } from '../../../search/trace/trace.ts';
+import { type DisplayStep, displayStepsOf } from '../../display/display-steps.ts';
+import { briefLinesOf } from '../../display/step-lines.ts';
 
 /** The regular expression by which ShiViz reads an event: its text, its host and its vector clock. */
 const EVENT = '(?<event>.*)\\n(?<host>\\S*) (?<clock>{.*})';

@@ -4,18 +4,18 @@ import { isRecord } from 'immutable';
 import { ModelError } from '../../../language/errors.ts';
 import { type Finding, findingKey } from '../../../language/findings/finding.ts';
 import { formatLocation } from '../../../language/findings/source-location.ts';
+import { formatMisuse } from '../../../language/purity/misused-methods.ts';
+import type { UnknownField } from '../../../language/purity/watch-fields.ts';
 import type { Configuration } from '../../../language/spec/configuration.ts';
 import { intendedName } from '../../../language/suggestions.ts';
 import { fieldInKey, isPlain } from '../../../language/values/canonical-key.ts';
 import { HIDDEN_FIELD } from '../../../language/values/json.ts';
-import { formatMisuse } from '../../../language/values/misused-methods.ts';
 import { uniqueBy } from '../../../language/values/sort-by-key.ts';
 import { ownFieldCount } from '../../../language/values/value.ts';
-import type { UnknownField } from '../../../language/values/watch-fields.ts';
 import type { DiagnosticEvidence } from '../../engine/evidence.ts';
-import { callFunctions } from '../call-functions.ts';
+import { FieldReads, fieldsOf, type MissingRead } from '../../purity/field-reads.ts';
+import { callFunctions } from '../../semantics/call-functions.ts';
 import type { FinishedSearch, SearchObserver } from '../detector.ts';
-import { FieldReads, fieldsOf, type MissingRead } from './field-reads.ts';
 import { misspeltWriteFinding } from './misspelt-writes.ts';
 
 /** The maximum number of states in which the functions are called after the search. */

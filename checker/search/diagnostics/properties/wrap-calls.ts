@@ -1,6 +1,6 @@
 import { wrapProperty } from '../../../language/property/wrap-predicates.ts';
+import { watchedRun } from '../../../language/purity/watched-run.ts';
 import type { Configuration } from '../../../language/spec/configuration.ts';
-import { watchedRun } from '../../../language/values/watched-run.ts';
 import { type AnyFunction, asWrapperOf } from '../../../language/values/wrappers.ts';
 
 /** Lets `call` make every call of the user's predicates, except in a watched run. Their last argument is the world, or an object that contains it. */

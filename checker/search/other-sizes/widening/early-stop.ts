@@ -1,8 +1,8 @@
 /** With `--for`, an exhaustive search that cannot finish in time is stopped early, because guided search is more likely to find a bug. */
 
 import type { SearchProgress } from '../../engine/result.ts';
+import type { SearchRunner } from '../../engine/search-runner.ts';
 import { HUNTING } from '../../guided/hunts.ts';
-import type { SearchRunner } from '../../search-runner.ts';
 
 /** How many times the frontier is measured within a time budget. */
 const MEASUREMENTS = 40;

@@ -2,8 +2,8 @@
 
 import type { Configuration } from '../../../language/spec/configuration.ts';
 import { faultNamesOf } from '../../../language/spec/faults.ts';
-import { comparableStates } from '../../combined-result.ts';
 import type { CheckResult, SearchOptions } from '../../engine/result.ts';
+import { comparableStates } from '../../results/combined-result.ts';
 import { runTrial, type SearchContext, type SearchSettings } from '../trial.ts';
 import { type ExhaustiveSummary, isUnfinished } from './summaries.ts';
 

@@ -3,8 +3,8 @@
  * is up.
  */
 
-import { violates } from '../../combined-result.ts';
 import { type CheckResult, RESULT_NOT_NEEDED } from '../../engine/result.ts';
+import { violates } from '../../results/combined-result.ts';
 import type { SearchContext } from '../trial.ts';
 import { chooseNextSearch, type ExhaustiveSearches, type NextSearch } from './exhaustive-plan.ts';
 import type { GuidedPlan } from './guided-plan.ts';

@@ -5,8 +5,8 @@
 import type { ParameterValues } from '../../../language/model/parameters.ts';
 import { faultSettingsOf } from '../../../language/spec/faults.ts';
 import type { Spec } from '../../../language/spec/spec.ts';
-import { violates } from '../../combined-result.ts';
 import type { CheckResult } from '../../engine/result.ts';
+import { violates } from '../../results/combined-result.ts';
 import type { SearchContext } from '../trial.ts';
 import type { ExhaustiveSearches } from './exhaustive-plan.ts';
 import { runPlannedSearch } from './planned-search.ts';

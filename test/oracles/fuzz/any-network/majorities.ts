@@ -14,7 +14,7 @@ import {
   vocabulary,
 } from '../../../../checker/index.ts';
 import { configure } from '../../../../checker/language/spec/configuration.ts';
-import { confirmDecisions } from '../../../../checker/search/confirm.ts';
+import { confirmDecisions } from '../../../../checker/search/confirmation/confirm.ts';
 import { buildExploration } from '../../../../checker/search/covering/index.ts';
 import { Deadline } from '../../../../checker/search/limits/deadline.ts';
 import { type CoveringRun, runCovering } from '../../pair-certificates/from-proof.ts';

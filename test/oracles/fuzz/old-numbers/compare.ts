@@ -3,7 +3,7 @@
 import { configure } from '../../../../checker/language/spec/configuration.ts';
 import { randomNumbers } from '../../../../checker/language/values/random-numbers.ts';
 import { checkConfiguration } from '../../../../checker/search/check.ts';
-import { withFoldedSearch } from '../../../../checker/search/folded-search.ts';
+import { withFoldedSearch } from '../../../../checker/search/state-search/folded-search.ts';
 import { type Graph, graphOf } from './naive-graph.ts';
 import { answer } from './naive-liveness.ts';
 import { KINDS, type Question, type Random, randomModel, randomQuestion } from './random-model.ts';

@@ -6,7 +6,7 @@ import { CannotFold } from '../../../../checker/language/errors.ts';
 import { isLiveness } from '../../../../checker/language/property/property.ts';
 import { type Configuration, configure } from '../../../../checker/language/spec/configuration.ts';
 import { NumberUse } from '../../../../checker/language/values/number-use.ts';
-import { confirmPath } from '../../../../checker/search/confirm.ts';
+import { confirmPath } from '../../../../checker/search/confirmation/confirm.ts';
 import type { Exploration } from '../../../../checker/search/engine/engine.ts';
 import type { SearchOptions } from '../../../../checker/search/engine/result.ts';
 import { fastEngine } from '../../../../checker/search/fast-engine/index.ts';

@@ -3,7 +3,7 @@
 import { configure } from '../../../../checker/language/spec/configuration.ts';
 import { randomNumbers } from '../../../../checker/language/values/random-numbers.ts';
 import { checkConfiguration } from '../../../../checker/search/check.ts';
-import { withFoldedSearch } from '../../../../checker/search/folded-search.ts';
+import { withFoldedSearch } from '../../../../checker/search/state-search/folded-search.ts';
 import { answer } from '../old-numbers/naive-liveness.ts';
 import type { Random } from '../old-numbers/random-model.ts';
 import { graphOf, randomModel, randomQuestion } from './random-model.ts';

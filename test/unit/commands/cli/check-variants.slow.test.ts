@@ -14,7 +14,7 @@ import {
   weak,
 } from '../../../../checker/index.ts';
 import { checkConfiguration } from '../../../../checker/search/check.ts';
-import type { SearchRunner } from '../../../../checker/search/search-runner.ts';
+import type { SearchRunner } from '../../../../checker/search/engine/search-runner.ts';
 import { type Outside, run } from './fake-io.ts';
 import { cacheSpec, filterSpec, leaseSpec, sameSpec } from './weak-specs.ts';
 

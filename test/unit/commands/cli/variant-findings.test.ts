@@ -10,7 +10,7 @@ import {
 } from '../../../../checker/index.ts';
 import { checkConfiguration } from '../../../../checker/search/check.ts';
 import type { CheckResult } from '../../../../checker/search/engine/result.ts';
-import type { SearchRunner } from '../../../../checker/search/search-runner.ts';
+import type { SearchRunner } from '../../../../checker/search/engine/search-runner.ts';
 import { checkCommand, run } from './fake-io.ts';
 
 const rules = rulebook({ wins: (): boolean => true });

@@ -1,9 +1,9 @@
 import { is, Map, Set } from 'immutable';
 import { describe, expect, test } from 'vitest';
 import { rising } from '../../../../checker/index.ts';
+import { CloneCache } from '../../../../checker/language/purity/clones.ts';
 import { canonicalJson } from '../../../../checker/language/values/canonical.ts';
 import { canonicalKey } from '../../../../checker/language/values/canonical-key.ts';
-import { CloneCache } from '../../../../checker/language/values/clones.ts';
 import { toStateValue } from '../../../../checker/language/values/state-value.ts';
 import { Interner } from '../../../../checker/search/fast-engine/memo/interner.ts';
 

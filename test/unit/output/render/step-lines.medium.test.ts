@@ -14,16 +14,16 @@ import {
 } from '../../../../checker/index.ts';
 import { configure } from '../../../../checker/language/spec/configuration.ts';
 import { canonicalJson, type Json } from '../../../../checker/language/values/canonical.ts';
+import {
+  type DisplayStep,
+  displayStepsOf,
+} from '../../../../checker/output/display/display-steps.ts';
 import { renumberPath, withNames } from '../../../../checker/output/explorer/named-path.ts';
 import { pathOfTrace } from '../../../../checker/output/explorer/path-of-trace.ts';
 import { PathReplayer } from '../../../../checker/output/explorer/replayed-path.ts';
 import { drawStoryboardTable } from '../../../../checker/output/render/storyboard-table.ts';
 import { traceFromJson, traceToJson } from '../../../../checker/output/render/trace-json.ts';
 import { causeToText, traceToText } from '../../../../checker/output/render/trace-text.ts';
-import {
-  type DisplayStep,
-  displayStepsOf,
-} from '../../../../checker/search/trace/display-steps.ts';
 import { describeFairness } from '../../../../checker/search/trace/phrases.ts';
 import { replayTrace } from '../../../../checker/search/trace/replay.ts';
 import type { Trace, TraceStep } from '../../../../checker/search/trace/trace.ts';

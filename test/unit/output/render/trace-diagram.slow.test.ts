@@ -1,11 +1,11 @@
 import { readFileSync } from 'node:fs';
 import fc from 'fast-check';
 import { describe, expect, test } from 'vitest';
+import { displayStepsOf } from '../../../../checker/output/display/display-steps.ts';
 import type { Box, Point, Polyline } from '../../../../checker/output/render/diagram.ts';
 import { drawSequenceDiagram } from '../../../../checker/output/render/sequence-diagram.ts';
 import { traceToDiagram } from '../../../../checker/output/render/trace-diagram.ts';
 import { traceFromJson } from '../../../../checker/output/render/trace-json.ts';
-import { displayStepsOf } from '../../../../checker/search/trace/display-steps.ts';
 import type { Trace } from '../../../../checker/search/trace/trace.ts';
 import { traceToSvg } from './trace-to-svg.ts';
 import {

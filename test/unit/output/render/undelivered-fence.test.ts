@@ -1,8 +1,8 @@
 import { expect, test } from 'vitest';
 import { configure } from '../../../../checker/language/spec/configuration.ts';
+import { fieldHistories } from '../../../../checker/output/display/default-storyboard.ts';
 import { traceToDiagram } from '../../../../checker/output/render/trace-diagram.ts';
 import { executionToText } from '../../../../checker/output/render/trace-text.ts';
-import { fieldHistories } from '../../../../checker/search/trace/default-storyboard.ts';
 import { ledgerFencing } from '../../search/trace/ledger-fencing.ts';
 import { findTrace } from '../../search/trace/search.ts';
 

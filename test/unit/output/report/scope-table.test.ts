@@ -3,8 +3,8 @@ import { each, integer, invariant, spec, vocabulary } from '../../../../checker/
 import type { ParameterValues } from '../../../../checker/language/model/parameters.ts';
 import { createColours } from '../../../../checker/output/report/colours.ts';
 import { terminalReport } from '../../../../checker/output/report/terminal.ts';
-import { combineResults } from '../../../../checker/search/combined-result.ts';
 import type { CheckResult } from '../../../../checker/search/engine/result.ts';
+import { combineResults } from '../../../../checker/search/results/combined-result.ts';
 import { run } from '../../commands/cli/fake-io.ts';
 import { holding } from './results.ts';
 

@@ -3,9 +3,9 @@ import { createColours } from '../../../../checker/output/report/colours.ts';
 import { explainVerdict } from '../../../../checker/output/report/explanation/explain-verdict.ts';
 import { stateFieldLines } from '../../../../checker/output/report/state-parts-section.ts';
 import { savedTraceLines, terminalReport } from '../../../../checker/output/report/terminal.ts';
-import { combineResults } from '../../../../checker/search/combined-result.ts';
 import { reductionFindings } from '../../../../checker/search/diagnostics/reductions.ts';
 import type { Stop } from '../../../../checker/search/engine/result.ts';
+import { combineResults } from '../../../../checker/search/results/combined-result.ts';
 import { harmless, holding, stopped, surprising, violated } from './results.ts';
 
 const plain = createColours(false);

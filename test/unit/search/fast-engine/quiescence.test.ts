@@ -10,9 +10,9 @@ import {
   system,
   vocabulary,
 } from '../../../../checker/index.ts';
+import { watchedRun } from '../../../../checker/language/purity/watched-run.ts';
 import { configure } from '../../../../checker/language/spec/configuration.ts';
 import { ProcessId } from '../../../../checker/language/values/process-id.ts';
-import { watchedRun } from '../../../../checker/language/values/watched-run.ts';
 import { checkConfiguration } from '../../../../checker/search/check.ts';
 import { fastEngine } from '../../../../checker/search/fast-engine/index.ts';
 import { searching } from '../../../oracles/reference/agreement.ts';

@@ -9,11 +9,11 @@ import {
   system,
 } from '../../../../checker/index.ts';
 import { provideInspector } from '../../../../checker/language/inspector.ts';
-import { NODE_INSPECTOR } from '../../../../checker/search/diagnostics/hidden-state/node-inspector.ts';
 import {
   CheckBudget,
   QuotaUsage,
 } from '../../../../checker/search/fast-engine/memo/check-budget.ts';
+import { NODE_INSPECTOR } from '../../../../checker/search/reflection/node-inspector.ts';
 import { searchSpec } from '../search-spec.ts';
 
 provideInspector(NODE_INSPECTOR);

@@ -11,9 +11,9 @@ import {
 } from '../../../../checker/index.ts';
 import type { Behaviour } from '../../../../checker/language/model/system.ts';
 import { configure } from '../../../../checker/language/spec/configuration.ts';
+import { lanesOf } from '../../../../checker/output/display/display-steps.ts';
 import { traceToShiViz } from '../../../../checker/output/render/formats/shiviz.ts';
 import { traceToText } from '../../../../checker/output/render/trace-text.ts';
-import { lanesOf } from '../../../../checker/search/trace/display-steps.ts';
 import type { Trace } from '../../../../checker/search/trace/trace.ts';
 import { findTrace } from './search.ts';
 import { countingSpec } from './threads.ts';

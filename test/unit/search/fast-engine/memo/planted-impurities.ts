@@ -6,7 +6,7 @@ import { behaviour, forEach, invariant, spec, system } from '../../../../../chec
 import { provideInspector } from '../../../../../checker/language/inspector.ts';
 import { configure } from '../../../../../checker/language/spec/configuration.ts';
 import { checkConfiguration } from '../../../../../checker/search/check.ts';
-import { NODE_INSPECTOR } from '../../../../../checker/search/diagnostics/hidden-state/node-inspector.ts';
+import { NODE_INSPECTOR } from '../../../../../checker/search/reflection/node-inspector.ts';
 import {
   advance,
   block,

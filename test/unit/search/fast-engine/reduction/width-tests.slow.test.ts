@@ -16,7 +16,7 @@ import {
 import { configure } from '../../../../../checker/language/spec/configuration.ts';
 import { checkConfiguration } from '../../../../../checker/search/check.ts';
 import { Normalisation } from '../../../../../checker/search/fast-engine/reduction/rising/normalisation.ts';
-import { withFoldedSearch } from '../../../../../checker/search/folded-search.ts';
+import { withFoldedSearch } from '../../../../../checker/search/state-search/folded-search.ts';
 import { outcomeOf } from '../../../../../checker/search/verdict.ts';
 
 // No model here depends on absolute numbers, so a second search with further offsets would only take time.

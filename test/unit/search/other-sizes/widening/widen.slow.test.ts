@@ -11,10 +11,10 @@ import type { ParameterValues } from '../../../../../checker/language/model/para
 import { configure, configureScopes } from '../../../../../checker/language/spec/configuration.ts';
 import { selectionOf } from '../../../../../checker/language/spec/selection.ts';
 import type { CheckResult, SearchOptions } from '../../../../../checker/search/engine/result.ts';
+import type { SearchRunner } from '../../../../../checker/search/engine/search-runner.ts';
 import { withEarlyStop } from '../../../../../checker/search/other-sizes/widening/early-stop.ts';
 import { SavedSearches } from '../../../../../checker/search/other-sizes/widening/saved-searches.ts';
 import { widen } from '../../../../../checker/search/other-sizes/widening/widen.ts';
-import type { SearchRunner } from '../../../../../checker/search/search-runner.ts';
 
 const { protocol, role } = vocabulary<never, 'server'>();
 

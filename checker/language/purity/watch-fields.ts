@@ -1,0 +1,362 @@
+/**
+ * Proxies that report what would otherwise fail silently in a model function: a read of a field that does not exist, a misused method, or a
+ * write to the frozen input. They forward every operation to the value, and wrap its parts only when these are read.
+ */
+
+import { type Collection, isCollection, isImmutable, isOrdered, isRecord, isSeq } from 'immutable';
+import { DynamicVariable } from '../dynamic-variable.ts';
+import { describeValue, ignoringErrors } from '../errors.ts';
+import { mapChildren } from '../values/map-children.ts';
+import { ProcessId } from '../values/process-id.ts';
+import { isRising } from '../values/rising.ts';
+import { PEEK, PROXY_TARGET } from '../values/state-value.ts';
+import { ownFieldCount } from '../values/value.ts';
+import type { AnyFunction } from '../values/wrappers.ts';
+import { findMisuse, type Misuse, MUST_BE_CALLED } from './misused-methods.ts';
+import { noteMistake, watchedRun } from './watched-run.ts';
+import { type WatchedType, watchedTypeOf } from './watched-types.ts';
+
+/** An access to a field that an object lacks, or a misuse of one that it has. */
+export interface UnknownField {
+  readonly name: string;
+  /** The object that is accessed. */
+  readonly owner: object;
+  /** The running function whose caller makes the access. */
+  readonly callee: AnyFunction;
+  /** Whether the field is a method that must be called. Nearly all such reads are correct, and too frequent to capture a stack for each. */
+  readonly isMethod?: boolean;
+  /** Whether the function only asks if there is such a field: `'term' in state`. */
+  readonly isExistenceTest?: boolean;
+  /** Whether the function sets the field of a Record, which ignores it. */
+  readonly isWritten?: boolean;
+  /** Whether the private fields of the object are listed, as a deep comparison does. */
+  readonly isListing?: boolean;
+  /** If the field exists, describes how it was misused, or returns undefined. Call this after the function has returned. */
+  readonly misuse?: () => Misuse | undefined;
+}
+
+/** Is called for each unknown field that is read, and returns its value. For a misuse, it returns whether to correct it. */
+type Report = (field: UnknownField) => unknown;
+type ReadListener = (owner: object, name: string | symbol, member?: unknown) => void;
+
+/** Is told of each call of a method that returns an updated copy of a watched immutable value. */
+export const updateListener = new DynamicVariable<
+  ((method: string, callee: AnyFunction) => void) | undefined
+>(undefined);
+
+/**
+ * Returns a function that wraps the arguments of one call, and all their parts, in proxies.
+ * @param onRead is called for the fields that exist
+ * @param isDeep whether to also see the parts that methods such as `toString` read themselves, at the cost of copying each collection
+ */
+export const createFieldWatcher = (report: Report, onRead?: ReadListener, isDeep = false) =>
+  new Watcher(report, onRead, isDeep).watch;
+
+/** An input whose writes a watched run notices, for a function that no detector wraps. */
+export const withWritesWatched = <Input>(input: Input): Input =>
+  watchedRun.value ? createFieldWatcher(() => {})(input) : input;
+
+/** Reports the reads of top-level fields that a plain object lacks. */
+export function watchOwnFields<Value extends object>(
+  owner: Value,
+  report: (field: UnknownField) => void,
+): Value {
+  const get = (_: object, name: string | symbol): unknown => {
+    if (name === PROXY_TARGET || name === PEEK) return owner;
+    if (isUnknown(owner, name)) report({ name, owner, callee: get });
+    return Reflect.get(owner, name);
+  };
+  return new Proxy<Value>(owner, { get });
+}
+
+class Watcher {
+  readonly report: Report;
+  readonly onRead: ReadListener | undefined;
+  readonly isDeep: boolean;
+  /** By each watched object and by its proxy. Null for an object that the function has made itself, which is not watched. */
+  readonly #handlers = new Map<unknown, Watched | null>();
+  /** Whether a write to the input has been allowed to succeed. */
+  hasWrites = false;
+
+  constructor(report: Report, onRead: ReadListener | undefined, isDeep: boolean) {
+    this.report = report;
+    this.onRead = onRead;
+    this.isDeep = isDeep;
+  }
+
+  readonly watch = <Value>(value: Value): Value => {
+    if (typeof value !== 'object' || value === null) return value;
+    if (value instanceof ProcessId || isRising(value)) return value;
+    const known = this.#handlers.get(value);
+    const handler = known === undefined ? this.#add(value) : known;
+    // The proxy behaves like the value.
+    return handler ? (handler.proxy as Value) : value;
+  };
+
+  #add(value: object): Watched | null {
+    const type = watchedTypeOf(value);
+    if (type.kind === 'other') return null;
+    const handler = new Watched(value, type, this);
+    this.#handlers.set(value, handler).set(handler.proxy, handler);
+    return handler;
+  }
+
+  /** The value behind a proxy. @param isOwn whether any other object is exempt from being watched, like the accumulator of `reduce` */
+  unwatch(value: unknown, isOwn = true): unknown {
+    if (typeof value !== 'object' || value === null) return value;
+    const handler = this.#handlers.get(value);
+    if (handler) return this.hasWrites ? this.#withWrites(value) : handler.value;
+    if (isOwn) this.#handlers.set(value, null);
+    return value;
+  }
+
+  readonly #withWrites = (original: unknown): unknown => {
+    if (typeof original !== 'object' || original === null) return original;
+    if (original instanceof ProcessId || isRising(original)) return original;
+    const value = this.#handlers.get(original)?.value ?? original;
+    return mapChildren(Reflect.get(value, PROXY_TARGET) ?? value, this.#withWrites);
+  };
+}
+
+/** The target of the proxy is an empty object, because a proxy of a frozen one could not return proxies of its fields. */
+class Watched implements ProxyHandler<object> {
+  readonly proxy: object;
+  /** After a write that is allowed to succeed, this is a copy. */
+  value: object;
+  readonly #type: WatchedType;
+  readonly #isImmutable: boolean;
+  readonly #watcher: Watcher;
+  #isFreezing = false;
+  #withWatchedParts: object | undefined;
+  /** After a corrected listing, the members of the collection, which then take the place of its fields. */
+  #contents: object | undefined;
+
+  constructor(value: object, type: WatchedType, watcher: Watcher) {
+    this.value = value;
+    this.#type = type;
+    this.#isImmutable = type.kind === 'record' || type.kind === 'collection';
+    this.#watcher = watcher;
+    this.proxy = new Proxy(type.kind === 'array' ? [] : Object.create(type.prototype), this);
+  }
+
+  get(_: object, name: string | symbol): unknown {
+    const { value } = this;
+    const watcher = this.#watcher;
+    if (name === PROXY_TARGET) watcher.onRead?.(value, name);
+    if (name === PROXY_TARGET || name === PEEK) {
+      const current = Object(watcher.unwatch(this.proxy));
+      return current[name] ?? current;
+    }
+    if (this.#contents && Object.hasOwn(this.#contents, name))
+      return watcher.watch(Reflect.get(this.#contents, name));
+    const member: unknown = Reflect.get(value, name, this.#receiverOf(name));
+    if (member === undefined && !(name in value)) return this.#readMissing(name);
+    watcher.onRead?.(value, name, member);
+    if (typeof member === 'function')
+      return name === 'constructor' ? member : this.#method(String(name), member);
+    const isPrivate = typeof name === 'symbol' || (name[0] === '_' && this.#isImmutable);
+    return isPrivate ? member : watcher.watch(member);
+  }
+
+  #receiverOf(name: string | symbol): object {
+    if (this.#type.runOnProxy.has(name)) return this.proxy;
+    const { isDeep, watch } = this.#watcher;
+    if (!isDeep || isSeq(this.value)) return this.value;
+    this.#withWatchedParts ??= mapChildren(this.value, watch);
+    return this.#withWatchedParts;
+  }
+
+  #readMissing(name: string | symbol): unknown {
+    const { value: owner } = this;
+    const { report } = this.#watcher;
+    // Lists may be compared as strings, as `sort` does.
+    if (name === Symbol.toPrimitive && isUnordered(owner))
+      return function convert(hint: string) {
+        const misuse = () => ({
+          what: `${describeValue(owner)} as a number`,
+          remedy: 'Use its size instead.',
+        });
+        const isCorrected =
+          hint === 'number' && report({ name: hint, owner, misuse, callee: convert });
+        return isCorrected ? owner.count() : String(owner);
+      };
+    if (!isUnknown(owner, name)) return undefined;
+    return this.#watcher.watch(report({ name, owner, callee: this.get }));
+  }
+
+  // biome-ignore lint/complexity/noBannedTypes: this is what `typeof` narrows to
+  #method(name: string, method: Function): unknown {
+    const { value: owner } = this;
+    const watcher = this.#watcher;
+    const { report, watch } = watcher;
+    let isCalled = false;
+    const call = (...args: readonly unknown[]): unknown => {
+      isCalled = true;
+      const intended = this.#checkCall(name, args[0], call);
+      const receiver = this.#receiverOf(name);
+      const unwatched = receiver === owner ? args.map((one) => this.#argument(name, one)) : args;
+      let result: unknown = Reflect.apply(method, receiver, unwatched);
+      // The original call is still made, because its callback may have effects.
+      if (intended) result = Reflect.apply(method, receiver, unwatched.with(0, intended));
+      if (updateListener.value && this.#isImmutable && isImmutable(result))
+        if (Reflect.get(owner, '__ownerID') === undefined) updateListener.value(name, call);
+      return watchResult(name, result, watch);
+    };
+    if (!MUST_BE_CALLED.has(name) || this.#type.kind === 'record') return call;
+    const misuse = () =>
+      isCalled ? undefined : { what: `${name} without calling it`, remedy: `Write ${name}().` };
+    return report({ name, owner, misuse, isMethod: true, callee: this.get }) ? call() : call;
+  }
+
+  /** @returns the intended first argument, if the call is a misuse that must be corrected */
+  #checkCall(method: string, first: unknown, callee: AnyFunction): unknown {
+    const { value: owner } = this;
+    const { report } = this.#watcher;
+    if (this.#type.kind === 'record' && isRecord(owner)) {
+      for (const name of fieldsSetBy(method, first))
+        if (!owner.has(name)) report({ name, owner, isWritten: true, callee });
+      return undefined;
+    }
+    const found = findMisuse(owner, method, this.#watcher.unwatch(first));
+    return found && report({ name: method, owner, misuse: () => found, callee }) && found.intended;
+  }
+
+  /** The argument that the value's own method gets. A callback gets watched items in turn. */
+  #argument(method: string, argument: unknown): unknown {
+    const watcher = this.#watcher;
+    if (typeof argument !== 'function') return watcher.unwatch(argument);
+    const isOwn = method === 'reduce' || method === 'reduceRight';
+    // A view has faster methods for a callback that takes only the item.
+    if (argument.length === 1)
+      return (item: unknown) => watcher.unwatch(argument(watcher.watch(item)), isOwn);
+    return function (this: unknown, ...items: readonly unknown[]) {
+      return watcher.unwatch(Reflect.apply(argument, this, items.map(watcher.watch)), isOwn);
+    };
+  }
+
+  has(_: object, name: string | symbol): boolean {
+    const { value: owner } = this;
+    if (name in owner) return true;
+    if (isUnknown(owner, name))
+      this.#watcher.report({ name, owner, isExistenceTest: true, callee: this.has });
+    return false;
+  }
+
+  /** Reports a listing of private fields, unless the function also freezes the object, as a helper that freezes any value does. */
+  ownKeys(): (string | symbol)[] {
+    const { value: owner } = this;
+    if (this.#isImmutable && ownFieldCount(owner) === 0) {
+      const misuse = () =>
+        this.#isFreezing
+          ? undefined
+          : {
+              what: `the internal fields of a ${owner.constructor.name} of Immutable.js: Object.values, Object.keys, Object.entries, for…in and { ...it } do not give its contents`,
+              remedy: 'Use its own methods, such as valueSeq(), keySeq() or toObject().',
+            };
+      const isCorrected = this.#watcher.report({
+        name: 'ownKeys',
+        owner,
+        misuse,
+        isListing: true,
+        callee: this.ownKeys,
+      });
+      this.#contents = isCorrected && isCollection(owner) ? owner.toObject() : undefined;
+    }
+    return Reflect.ownKeys(this.#contents ?? owner);
+  }
+
+  getOwnPropertyDescriptor(target: object, name: string | symbol): PropertyDescriptor | undefined {
+    if (!Object.isExtensible(target)) return Reflect.getOwnPropertyDescriptor(target, name);
+    const field = Reflect.getOwnPropertyDescriptor(this.#contents ?? this.value, name);
+    if (field === undefined) return undefined;
+    // A getter runs only when it is read, because it may throw, as `now` does in a role without a clock.
+    if (field.get) return { ...field, get: () => this.get(target, name), configurable: true };
+    const value = this.#isImmutable
+      ? this.get(target, name)
+      : this.#watcher.watch(Reflect.get(this.value, name));
+    // The only field that the target has is the length of an array.
+    const configurable = !Object.hasOwn(target, name);
+    return { value, enumerable: field.enumerable === true, writable: true, configurable };
+  }
+
+  isExtensible(target: object): boolean {
+    this.#isFreezing = true;
+    return Object.isExtensible(target);
+  }
+
+  /** From now on the language requires the target to have the same fields as the proxy. */
+  preventExtensions(target: object): boolean {
+    this.#isFreezing = true;
+    for (const name of Reflect.ownKeys(this.value))
+      Reflect.defineProperty(target, name, this.getOwnPropertyDescriptor(target, name)!);
+    return Reflect.preventExtensions(target);
+  }
+
+  set(_: object, name: string | symbol, item: unknown, receiver: object): boolean {
+    return this.#write((value) =>
+      Reflect.set(value, name, item, receiver === this.proxy ? value : receiver),
+    );
+  }
+
+  deleteProperty(_: object, name: string | symbol): boolean {
+    return this.#write((value) => Reflect.deleteProperty(value, name));
+  }
+
+  defineProperty(target: object, name: string | symbol, field: PropertyDescriptor): boolean {
+    if (!Object.isExtensible(target)) return Reflect.defineProperty(target, name, field);
+    return this.#write((value) => Reflect.defineProperty(value, name, field));
+  }
+
+  /** A view throws where a frozen object returns false. Immutable.js refuses writes without Holds too, so those are left alone. */
+  #write(write: (value: object) => boolean): boolean {
+    if (ignoringErrors(() => write(this.value))) return true;
+    if (this.#isImmutable || !noteMistake('write', LOST_WRITE)) return false;
+    this.value = Array.isArray(this.value) ? [...this.value] : { ...this.value };
+    this.#watcher.hasWrites = true;
+    return write(this.value);
+  }
+}
+
+const isUnordered = (value: object): value is Collection<unknown, unknown> =>
+  isCollection(value) && !isOrdered(value);
+
+const LOST_WRITE =
+  'mutates its input. The input is frozen, so the write fails, but a catch or a library hides that. Copy every object that you change, and return the new value.';
+
+/** The fields that a call of a Record method would set. */
+function fieldsSetBy(method: string, first: unknown): readonly string[] {
+  if (method === 'set' || method === 'update') return typeof first === 'string' ? [first] : [];
+  return method === 'merge' && !isImmutable(first) ? Object.keys(Object(first)) : [];
+}
+
+function watchResult(method: string, result: unknown, watch: Watcher['watch']): unknown {
+  // These methods return an iterator.
+  if (ITERATOR_METHODS.has(method)) return watchItems(result as Iterable<unknown>, watch);
+  // Like any dictionary, these may lack a key.
+  if (method === 'toObject') return mapChildren(Object(result), watch);
+  return method === 'toJS' ? result : watch(result);
+}
+
+function* watchItems(items: Iterable<unknown>, watch: (child: unknown) => unknown) {
+  for (const item of items) yield watch(item);
+}
+
+/** Methods of arrays and collections that return an iterator. */
+const ITERATOR_METHODS: ReadonlySet<string> = new Set(
+  'entries values keys __iterator Symbol(Symbol.iterator)'.split(' '),
+);
+
+/** Names that Immutable.js, the language and test libraries probe to find out what a value is. */
+const PROBED =
+  /^([_@$].*|then|next|get|includes|isSu[bp]\w+|toJ\w+|equals|hashCode|valueOf|constructor|inspect|nodeType|asymmetricMatch)$/;
+
+/** The same for objects that are neither collections nor arrays. */
+const PROBED_ON_OBJECTS = /^(size|length)$/;
+
+/** Whether an object lacks a field that correct code would not read. */
+function isUnknown(owner: object, name: string | symbol): name is string {
+  if (typeof name !== 'string' || name in owner || PROBED.test(name)) return false;
+  // An array may be read outside its range, as in `log[log.length - 1]`, or at an index that is missing.
+  if (Array.isArray(owner)) return !/^(-?[\d.]+|NaN|-?Infinity|undefined|null)$/.test(name);
+  return isCollection(owner) || !PROBED_ON_OBJECTS.test(name);
+}

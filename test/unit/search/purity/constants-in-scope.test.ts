@@ -1,0 +1,32 @@
+import { createRequire } from 'node:module';
+import { createContext, runInContext } from 'node:vm';
+import { buildSync } from 'esbuild';
+import { expect, test } from 'vitest';
+import { constantsOf } from '../../../../checker/search/purity/constants-in-scope.ts';
+
+const BUSY = { kind: 'busy' };
+const isBusy = (at: object): boolean => at === BUSY;
+
+test('the constants that a function reads are found', () => {
+  expect(constantsOf({ isBusy }).get('{"kind":"busy"}')).toEqual([BUSY]);
+});
+
+// Jest, and Vitest with vmThreads, run tests in such contexts.
+test('they are also found in a context with a global object of its own', () => {
+  const contents = `
+    import { constantsOf } from './checker/search/purity/constants-in-scope.ts';
+    const BUSY = { kind: 'busy' };
+    const isBusy = (at) => at === BUSY;
+    export const found = constantsOf({ isBusy }).get('{"kind":"busy"}')?.[0] === BUSY;`;
+  const { outputFiles } = buildSync({
+    stdin: { contents, resolveDir: '.' },
+    ...{ bundle: true, write: false, format: 'cjs', platform: 'node' },
+  });
+  const module: { exports: { readonly found?: boolean } } = { exports: {} };
+  const run = runInContext(
+    `(function (module, require) { ${outputFiles[0]!.text} })`,
+    createContext({ process, performance }),
+  );
+  run(module, createRequire(import.meta.url));
+  expect(module.exports.found).toBe(true);
+});
