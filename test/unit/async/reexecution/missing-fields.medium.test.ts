@@ -21,6 +21,7 @@ class Seat {
   }
   async take() {
     delete this.visitor;
+    this.holders['orderA'] = 'somebody';
     this.#log.push({ guest: 'somebody' });
     return ++this.data.bookings;
   }
@@ -82,11 +83,14 @@ test.each<[string, Test, readonly string[], typeof reply?]>([
     reply,
   ],
   ['a getter that only a race returns', ({ ann }) => !ann.result?.reply?.ok, ['holds', 'ok']],
-  ['a field of a result', ({ ann }) => !(ann.result?.places > 1), ['holds', 'places']],
+  ['a field of a result', ({ ann }) => !(ann.result?.seat > 1), ['holds', 'seat']],
+  ['an optional field of a result', ({ ann }) => !ann.result?.error, ['holds']],
   ['a field of a status', ({ ann }) => ann.reslt !== 1, ['holds', 'reslt']],
   ['a task', ({ anne }) => anne?.at !== 'failed', ['holds', 'anne']],
   ['a field of a fake', ({ seat }) => !seat.isBroken, ['holds', 'isBroken']],
-  ['a nested field of a fake', ({ seat }) => !(seat.data.total > 1), ['holds', 'total']],
+  ['a nested field of a fake', ({ seat }) => !(seat.data.booking > 1), ['holds', 'booking']],
+  ['an optional nested field of a fake', ({ seat }) => !seat.data.failedAt, ['holds']],
+  ['an absent key that resembles another', ({ seat }) => !seat.holders.orderB, ['holds']],
   ['a misspelt field behind a getter', ({ seat }) => seat.log[0]?.gest !== '', ['holds', 'gest']],
   ['an optional field behind a getter', ({ seat }) => !seat.log[0]?.isLate, ['holds']],
   ['the fields beside a getter', ({ ann }) => ann.result?.status !== 500, ['holds'], reply],
