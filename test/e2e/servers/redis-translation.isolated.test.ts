@@ -28,6 +28,8 @@ const COMMANDS = [
     'GETEX text PX #',
     'GETEX hash EX 500',
     'MSETEX 1 text b EX #',
+    'INCREX other BYINT 2 UBOUND 9 EX # ENX',
+    'INCREX other EX 500 PERSIST',
   ],
   ...[
     'HSETEX hash EX # FIELDS 1 a b',

@@ -42,7 +42,7 @@ export const PRELUDE = `local redis = (function() ${EXPIRY}
     local time, sequence = (info.map and info.map['last-generated-id'] or info[8] or '0-0'):match('(%d+)%-(%d+)')
     if tonumber(time) < math.floor(date) then return ('%.0f-%d'):format(math.floor(date), firstSequence) end
     return ('%s-%.0f'):format(time, sequence + 1) end
-  local FIRST_OPTION = { SET = 3, GETEX = 2, HGETEX = 2, HSETEX = 2, MSETEX = 2 }
+  local FIRST_OPTION = { SET = 3, GETEX = 2, INCREX = 2, HGETEX = 2, HSETEX = 2, MSETEX = 2 }
   local function translated(call) return function(command, ...)
     local name, args = tostring(command):upper(), { ... }
     local hash, p, rest = name:match('^(H?)(P?)(.*)$')
