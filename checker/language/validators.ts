@@ -2,7 +2,7 @@
 
 import { describeValue, ModelError } from './errors.ts';
 import { unknownName } from './suggestions.ts';
-import { isLiteral } from './values/malformed-values.ts';
+import { isObjectLiteral } from './values/malformed-values.ts';
 
 /**
  * Returns the problem with a value, or undefined if it is valid. The compiler finds the same errors, but models also run without it, and a
@@ -128,5 +128,5 @@ export const fields =
 
 const aPlainObject = a(
   'an object with named fields',
-  (value) => isObject(value) && isLiteral(value),
+  (value) => isObject(value) && isObjectLiteral(value),
 );

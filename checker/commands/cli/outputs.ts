@@ -14,7 +14,7 @@ import { stateGraphToDot } from '../../output/render/state-graph-dot.ts';
 import { coloursFor } from '../../output/report/colours.ts';
 import { savedFileLines } from '../../output/report/terminal.ts';
 import type { CheckResult } from '../../search/engine/result.ts';
-import { buildStateGraph } from '../../search/trace/state-graph.ts';
+import { referenceStateGraph } from '../../search/trace/state-graph.ts';
 import type { Trace } from '../../search/trace/trace.ts';
 import { imageFormatOf, renderImage } from '../io/installed-graphviz.ts';
 import type { Io } from '../io/io.ts';
@@ -49,7 +49,7 @@ const RENDERERS: Readonly<Record<OutputFile['format'], Renderer>> = {
   mermaid: ({ traces }) => traceToMermaid(onlyTrace(traces)),
   shiviz: ({ traces }) => traceToShiViz(onlyTrace(traces)),
   graph: ({ configurations }) =>
-    stateGraphToDot(buildStateGraph(onlyConfiguration(configurations))),
+    stateGraphToDot(referenceStateGraph(onlyConfiguration(configurations))),
   junit: ({ suites }) => toJUnit(suites()),
   sarif: ({ suites }) => toSarif(suites()),
   github: ({ suites }) => toAnnotations(suites()),

@@ -82,7 +82,10 @@ export function callerLocation(): () => SourceLocation | undefined {
  * Node.js. Only that function is expensive.
  * @param depth 2 if a built-in function, such as `Object.keys`, may lie between the user's code and the callee
  */
-export function isCalledByUser(callee: (...args: never[]) => unknown, depth = 1): () => boolean {
+export function captureIsCalledByUser(
+  callee: (...args: never[]) => unknown,
+  depth = 1,
+): () => boolean {
   const call = captureStack(depth, callee);
   // Code made by `eval` or `new Function` has no file.
   return () =>

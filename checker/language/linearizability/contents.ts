@@ -3,7 +3,7 @@
 import { isCollection, Record } from 'immutable';
 import { hexOf } from '../model/mutable/plain-data.ts';
 import { isObject } from '../validators.ts';
-import { isLiteral } from '../values/malformed-values.ts';
+import { isObjectLiteral } from '../values/malformed-values.ts';
 import { mapChildren } from '../values/map-children.ts';
 import { isBytes, isDate } from '../values/native-types.ts';
 import { isSame } from './equality.ts';
@@ -38,7 +38,7 @@ export function replaceParts<Part>(
     isObject(child) ? !isSkipped(child) && (isPart(child) || hasPart(child)) : isPart(child);
   const hasPart = (child: object): boolean => {
     if (Array.isArray(child)) return child.some(contains);
-    if (isLiteral(child)) return Object.values(child).some(contains);
+    if (isObjectLiteral(child)) return Object.values(child).some(contains);
     if (Record.isRecord(child)) return hasPart(child.toObject());
     return isCollection(child) && child.some((item, key) => contains(item) || contains(key));
   };

@@ -51,5 +51,5 @@ export function randomTicks(from: number, to: number): RandomTicks {
   );
 }
 
-export const startOf = (timer: string, ticks: number | RandomTicks): TimerChange =>
+export const timerStart = (timer: string, ticks: number | RandomTicks): TimerChange =>
   ticks instanceof RandomTicks ? { timer, ticks: ticks.from, upTo: ticks.to } : { timer, ticks };

@@ -146,7 +146,7 @@ function nearestValidValue(parameter: Parameter, text: string): string | undefin
     case 'choice':
       return nearestName(text, parameter.words);
     case 'integer': {
-      const value = parseInteger(text);
+      const value = parseWrittenInteger(text);
       if (Number.isNaN(value))
         return (
           (parameter.orUnlimited && nearestName(text, [UNLIMITED])) || String(parameter.default)
@@ -157,7 +157,7 @@ function nearestValidValue(parameter: Parameter, text: string): string | undefin
 }
 
 /** Parses an integer as people write it: `1000`, `1_000`, `1e3`, or with full-width digits. Returns NaN for anything else. */
-export function parseInteger(text: string): number {
+export function parseWrittenInteger(text: string): number {
   const digits = text.normalize('NFKC').replaceAll(/(?<=\d)_(?=\d)/g, '');
   return /^[+-]?\d+(e\+?\d+)?$/i.test(digits) ? Number(digits) : Number.NaN;
 }

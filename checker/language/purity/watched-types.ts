@@ -2,7 +2,7 @@
 
 import { isCollection, isRecord, Record } from 'immutable';
 import { getOrCreate } from '../collections.ts';
-import { isLiteral } from '../values/malformed-values.ts';
+import { isObjectLiteral } from '../values/malformed-values.ts';
 
 export interface WatchedType {
   readonly prototype: object | null;
@@ -24,7 +24,7 @@ export function watchedTypeOf(value: object): WatchedType {
 function describe(value: object, prototype: object | null): WatchedType {
   if (Array.isArray(value)) return { prototype, kind: 'array', runOnProxy: new Set(ARRAY_WRITES) };
   if (isCollection(prototype)) return { prototype, kind: 'collection', runOnProxy: new Set() };
-  if (isLiteral(value)) return { prototype, kind: 'object', runOnProxy: new Set() };
+  if (isObjectLiteral(value)) return { prototype, kind: 'object', runOnProxy: new Set() };
   if (!isRecord(value)) return { prototype, kind: 'other', runOnProxy: new Set() };
   const own = namesBelowRecord(prototype).filter(
     (name) => !(name in Record.prototype || value.has(name)),

@@ -95,7 +95,7 @@ export function expandLatency(
 }
 
 /** Whether some parameters of a protocol limit the time that a message takes. */
-export const isSynchronous = ({ synchronous, network }: ParameterValues): boolean =>
+export const hasTimedDelivery = ({ synchronous, network }: ParameterValues): boolean =>
   synchronous === true && network !== 'any';
 
 /** The latency that some parameters of a protocol select. */

@@ -5,7 +5,7 @@ import type { ModelInstance } from '../model/instance.ts';
 import { type Rule, type RuleCoverage, type RuleResults, uniqueJson } from '../model/rules.ts';
 import { durableFields } from '../model/transform.ts';
 import type { Json } from '../values/canonical.ts';
-import { isObject } from '../values/json.ts';
+import { isJsonObject } from '../values/json.ts';
 import type { Spec } from './spec.ts';
 import type { ModelChange, ModelMutation, MutantRule } from './variant.ts';
 
@@ -103,11 +103,11 @@ const ORDINALS = ['first', 'second', 'third'];
 /** Whether canonical JSON represents a primitive value. */
 const isPrimitive = (json: Json): boolean =>
   typeof json !== 'object' ||
-  (isObject(json) && ['#undefined', '#number'].some((tag) => tag in json));
+  (isJsonObject(json) && ['#undefined', '#number'].some((tag) => tag in json));
 
 /** The primitive value that canonical JSON represents. */
 function primitiveOf(json: Json): unknown {
-  if (!isObject(json)) return json;
+  if (!isJsonObject(json)) return json;
   return '#number' in json ? Number(json['#number']) : undefined;
 }
 

@@ -1,6 +1,6 @@
 /** Storyboards: a spec's description of the key frames that summarise a long trace at the top of its diagram. */
 
-import { toPlainData } from '../model/mutable/plain-data.ts';
+import { plainCopyOf } from '../model/mutable/plain-data.ts';
 import type { Subject } from '../model/subject.ts';
 import type { About, EachStep, Predicate, StatePredicate } from '../property/property.ts';
 import { a, validateArguments } from '../validators.ts';
@@ -90,7 +90,7 @@ export const bar = (left: number | undefined): Bar | undefined =>
   left === undefined ? undefined : new Bar(left);
 
 const formatItem = (value: unknown): string =>
-  typeof value === 'string' ? value : formatModelValue(toPlainData(value));
+  typeof value === 'string' ? value : formatModelValue(plainCopyOf(value));
 
 /** Converts the result of a function in `shows` to the parts of a diagram. */
 export const toStoryboardParts = (displayed: DisplayedParts): readonly StoryboardPart[] =>

@@ -3,7 +3,7 @@
 import { groupBy, ownValue } from '../collections.ts';
 import { areEqualJson, type Json, stringifyJson } from './canonical.ts';
 import { formatJson } from './format.ts';
-import { decodeJson, isObject, type JsonObject } from './json.ts';
+import { decodeJson, isJsonObject, type JsonObject } from './json.ts';
 import { classOf, withClassField, withDistinctClasses } from './record-classes.ts';
 
 /** The longest `before → after` of a list element, in characters; longer ones are compared recursively. */
@@ -57,7 +57,7 @@ const TYPES: Readonly<Record<string, string>> = {
 
 /** The type of a collection, or the class of a record. */
 export function typeOf(json: Json): string {
-  if (!isObject(json)) return 'List';
+  if (!isJsonObject(json)) return 'List';
   return String(classOf(json) ?? ownValue(TYPES, Object.keys(json)[0] ?? '') ?? 'object');
 }
 
@@ -70,7 +70,7 @@ function membersOf(json: Json): readonly Json[] | undefined {
 
 /** Whether an ordered set or map has an order that removing and appending members would not give. */
 function isReordered(before: Json, after: Json): boolean {
-  if (!isObject(after) || !('#ordered-set' in after || '#ordered-map' in after)) return false;
+  if (!isJsonObject(after) || !('#ordered-set' in after || '#ordered-map' in after)) return false;
   const [old = [], current = []] = [before, after].map(membersOf);
   const kept = without(old, without(old, current));
   return !areEqualJson(kept, current.slice(0, kept.length));

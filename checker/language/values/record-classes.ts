@@ -1,18 +1,18 @@
 /** Shows the class of a Record, which formatted values omit, where a change could not be understood without it. */
 
 import { groupBy } from '../collections.ts';
-import { isList, isObject, type Json, type JsonObject } from './json.ts';
+import { isJsonObject, isList, type Json, type JsonObject } from './json.ts';
 
 const CLASS_FIELD = '(class)';
 
 /** The name of a Record's class; undefined for any other value. */
 export const classOf = (json: Json): Json | undefined =>
-  isObject(json) ? json['#record'] : undefined;
+  isJsonObject(json) ? json['#record'] : undefined;
 
 /** A Record with its class as its first field. Any other value is returned as it is. */
 export function withClassField(json: Json): Json {
   const name = classOf(json);
-  return name !== undefined && isObject(json) ? { [CLASS_FIELD]: name, ...json } : json;
+  return name !== undefined && isJsonObject(json) ? { [CLASS_FIELD]: name, ...json } : json;
 }
 
 /** Gives a class field to each Record, at any depth, whose fields are also those of another class or of a plain object among the values. */
@@ -29,7 +29,7 @@ export function withDistinctClasses(values: readonly Json[]): readonly Json[] {
   );
   const mark = (json: Json): Json => {
     if (isList(json)) return json.map(mark);
-    if (!isObject(json)) return json;
+    if (!isJsonObject(json)) return json;
     const marked = Object.fromEntries(
       Object.entries(json).map(([name, part]) => [name, mark(part)]),
     );
@@ -40,5 +40,5 @@ export function withDistinctClasses(values: readonly Json[]): readonly Json[] {
 
 function objectsIn(json: Json): readonly JsonObject[] {
   if (isList(json)) return json.flatMap(objectsIn);
-  return isObject(json) ? [json, ...Object.values(json).flatMap(objectsIn)] : [];
+  return isJsonObject(json) ? [json, ...Object.values(json).flatMap(objectsIn)] : [];
 }

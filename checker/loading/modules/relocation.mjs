@@ -5,7 +5,7 @@ import { dirname, resolve } from 'node:path';
 import { pathToFileURL } from 'node:url';
 
 /** The prefix of the name of a module that `freshModules` replaces. */
-export const REPLACED = 'holds-replaced:';
+export const REPLACED_PREFIX = 'holds-replaced:';
 
 /**
  * The lines in which esbuild names the module that follows, the placeholders of `NODE_SETTINGS`, and each `require` that is left for
@@ -30,7 +30,7 @@ export function relocate(code, inputs, urlOf = () => undefined, base = '.') {
     if (path !== undefined) return found;
     hasRequire ||= file === undefined;
     if (file === undefined) return found;
-    const isSameEverywhere = isBuiltin(specifier) || specifier.startsWith(REPLACED);
+    const isSameEverywhere = isBuiltin(specifier) || specifier.startsWith(REPLACED_PREFIX);
     if (placeholder === undefined && (isSameEverywhere || !hasRequire)) return found;
     const url = urlOf(file) ?? JSON.stringify(pathToFileURL(file).href);
     return VALUES[placeholder ?? 'Require'](url, file);

@@ -6,7 +6,7 @@ import { areEqualJson, type Json } from '../../language/values/canonical.ts';
 import { joinNames } from '../../language/values/format.ts';
 import { decodeJson } from '../../language/values/json.ts';
 import type { StateJson } from '../../search/semantics/transition.ts';
-import { type Actors, actorIn, entriesByName, nameOf } from '../../search/trace/actors.ts';
+import { type Actors, actorIn, actorName, entriesByName } from '../../search/trace/actors.ts';
 import type { StatePath, Trace } from '../../search/trace/trace.ts';
 
 /** A part of the state that a step reads, and that another actor changes at some point of the trace. */
@@ -94,7 +94,7 @@ const changedParts = (before: StateJson, changed: StateJson): readonly StatePath
 function entriesOf(json: Json): ReadonlyMap<string, Json> {
   const shape = decodeJson(json);
   return shape.kind === 'set'
-    ? new Map(shape.items.map((item) => [nameOf(item), 'present']))
+    ? new Map(shape.items.map((item) => [actorName(item), 'present']))
     : entriesByName(json);
 }
 

@@ -5,7 +5,7 @@ import {
   type Actors,
   actorFields,
   actorIn,
-  nameOf,
+  actorName,
   sharedFields,
 } from '../../search/trace/actors.ts';
 import type { TraceStep } from '../../search/trace/trace.ts';
@@ -61,5 +61,5 @@ export function describeSystemStep(
 function withoutActor(transition: Transition, lane: string): Transition {
   if (transition.kind !== 'action') return transition;
   const { member, choice = member, ...rest } = transition;
-  return choice !== undefined && nameOf(choice) === lane ? rest : transition;
+  return choice !== undefined && actorName(choice) === lane ? rest : transition;
 }

@@ -18,7 +18,7 @@ import {
   UNLINEARIZABLE,
 } from './chart-style.ts';
 import { type Box, boxAt, type Diagram, INSET, PADDING, type Polyline } from './diagram.ts';
-import { heightOf, type Paragraph, paragraph, widthOf, widthOfAll } from './text.ts';
+import { heightOf, type Paragraph, textWidth, widthOfAll, wrapText } from './text.ts';
 
 /** The coordinates of the sequence diagram, with which the calls are aligned. */
 export interface Timeline {
@@ -72,7 +72,7 @@ function layOutLanes(calls: readonly CallJson[], start: number): readonly Lane[]
   for (const [client, clientCalls] of groupBy(calls, (call) => call.client)) {
     const labels = clientCalls.map(barLabel);
     const inner = Math.max(...labels.map(widthOfAll)) + RANK_WIDTH;
-    const width = Math.max(inner, widthOf(laneName(client), LANE_NAME)) + 2 * PADDING;
+    const width = Math.max(inner, textWidth(laneName(client), LANE_NAME)) + 2 * PADDING;
     lanes.push({ client, left, width });
     left += width + GAP / 2;
   }
@@ -86,7 +86,7 @@ const laneOf = ({ client }: CallJson, lanes: readonly Lane[]): Lane =>
   lanes.find((lane) => lane.client === client)!;
 
 function drawHeader({ client, left, width }: Lane, index: number, { top, header }: Timeline): Box {
-  const text = [paragraph(laneName(client), LANE_NAME, width)];
+  const text = [wrapText(laneName(client), LANE_NAME, width)];
   const rect = { left, top, width, height: header };
   return boxAt(`calls_${index + 1}`, rect, text, LANE_HEADER, 'centre');
 }
@@ -94,14 +94,14 @@ function drawHeader({ client, left, width }: Lane, index: number, { top, header 
 /** The label of a bar: the call, and how it ended unless its response agrees with the linearization. */
 function barLabel(call: CallJson): readonly Paragraph[] {
   const { text, end, instead: expected } = call;
-  const title = paragraph(text, TITLE, MAX_TEXT_WIDTH);
+  const title = wrapText(text, TITLE, MAX_TEXT_WIDTH);
   if (isUnlinearizable(call))
-    return [title, paragraph('cannot be linearized', UNLINEARIZABLE, MAX_TEXT_WIDTH)];
+    return [title, wrapText('cannot be linearized', UNLINEARIZABLE, MAX_TEXT_WIDTH)];
   if (end === 'answered') return [title];
   const status = end === 'pending' ? 'no response' : interruptedText(call);
   return [
     title,
-    paragraph(expected === undefined ? status : `${status}: ${expected}`, CHANGE, MAX_TEXT_WIDTH),
+    wrapText(expected === undefined ? status : `${status}: ${expected}`, CHANGE, MAX_TEXT_WIDTH),
   ];
 }
 
@@ -159,7 +159,7 @@ function drawRank(
   if (place === undefined) return [];
   const top = points.get(place)! - RANK_HEIGHT / 2;
   const rect = { left, top, width: RANK_WIDTH, height: RANK_HEIGHT };
-  const text = [paragraph(String(place), RANK_TEXT, RANK_WIDTH)];
+  const text = [wrapText(String(place), RANK_TEXT, RANK_WIDTH)];
   return [boxAt(`place_${index + 1}`, rect, text, RANK, 'centre')];
 }
 

@@ -6,7 +6,7 @@ import type { IncomingArrow } from './chart-rows.ts';
 import { CROSS, markerColour, TITLE } from './chart-style.ts';
 import { type Box, boxAt, type Diagram, PADDING, type Point, type Polyline } from './diagram.ts';
 import { type Arrow, endsInGutter, isToSelf } from './message-arrows.ts';
-import { heightOf, paragraph } from './text.ts';
+import { heightOf, wrapText } from './text.ts';
 
 /** Half the height of the marker of a loss or a duplication. */
 const HALF_MARKER = 9;
@@ -155,7 +155,7 @@ function drawMarker(name: string, centre: Point, arrow: Arrow, { rows }: ChartLa
     width: 2 * HALF_MARKER + 2,
     height: 2 * HALF_MARKER,
     align: 'centre',
-    text: [paragraph(isLoss ? '×' : '×2', isLoss ? { ...CROSS, colour } : TITLE, 40)],
+    text: [wrapText(isLoss ? '×' : '×2', isLoss ? { ...CROSS, colour } : TITLE, 40)],
     style: isLoss ? undefined : { fill: '#FFFFFF', border: colour },
   };
 }

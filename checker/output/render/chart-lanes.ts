@@ -15,7 +15,7 @@ import { type DisplayStep, lanesOf } from '../display/display-steps.ts';
 import { isShown } from '../display/shared-reads.ts';
 import { describeSends, textsOf } from '../display/step-lines.ts';
 import { CHANGE, LANE_NAME, NOTE } from './chart-style.ts';
-import { type Paragraph, paragraph, widthOf } from './text.ts';
+import { type Paragraph, textWidth, wrapText } from './text.ts';
 
 /** The name of the first lane, which has global transitions and shared fields. Diagrams without these omit it. */
 function globalLaneName(trace: Trace): string {
@@ -72,7 +72,7 @@ export const laneHeaders = (
     : [[nameText(trace.abstract.system), ...fieldLines(trace.abstract.initial, width)] as const]),
 ];
 
-const nameText = (name: string): Paragraph => paragraph(name, LANE_NAME, Infinity);
+const nameText = (name: string): Paragraph => wrapText(name, LANE_NAME, Infinity);
 
 /** The initial state of a lane, and its initial messages that never arrive. */
 function initialStateText(
@@ -82,19 +82,19 @@ function initialStateText(
   usedWidth: number,
 ): readonly Paragraph[] {
   if (lane === trace.adversary)
-    return [paragraph('plays all traitors, and sees every signed message', NOTE, width)];
+    return [wrapText('plays all traitors, and sees every signed message', NOTE, width)];
   const globalLane = globalLaneName(trace);
   if (trace.processes.length > 0) {
     const variations = describeInitialState(trace).filter(
       ({ process = globalLane }) => process === lane,
     );
     if (lane === globalLane)
-      return variations.map(({ text }) => paragraph(`begins with ${text}`, CHANGE, width));
+      return variations.map(({ text }) => wrapText(`begins with ${text}`, CHANGE, width));
     const sends = messageLifetimes(trace).filter(({ start, from }) => start === 0 && from === lane);
     return [
       ...processStateText(trace, lane, Math.max(usedWidth, 0.7 * width)),
-      ...variations.map(() => paragraph(SEVERAL_INITIAL, NOTE, width)),
-      ...textsOf(describeSends(sends), 'send', 'rest').map((line) => paragraph(line, NOTE, width)),
+      ...variations.map(() => wrapText(SEVERAL_INITIAL, NOTE, width)),
+      ...textsOf(describeSends(sends), 'send', 'rest').map((line) => wrapText(line, NOTE, width)),
     ];
   }
   const { initial, starts: varyingFields } = trace;
@@ -106,7 +106,7 @@ function initialStateText(
   return [
     ...fieldLines(fields, width),
     ...(lane === globalLane && varyingFields !== undefined
-      ? [paragraph(SEVERAL_INITIAL, NOTE, width)]
+      ? [wrapText(SEVERAL_INITIAL, NOTE, width)]
       : []),
   ];
 }
@@ -162,10 +162,10 @@ function processStateText(
       : [formatAbbreviated(local, 90)];
   const lines: string[] = [];
   for (const entry of [...entries, ...describeTimers(timers, initialDraws?.[process])]) {
-    const fits = lines.length > 0 && widthOf(`${lines.at(-1)}, ${entry}`, CHANGE) <= width;
+    const fits = lines.length > 0 && textWidth(`${lines.at(-1)}, ${entry}`, CHANGE) <= width;
     lines.push(fits ? `${lines.pop()}, ${entry}` : entry);
   }
-  return lines.map((line) => paragraph(line, CHANGE, width));
+  return lines.map((line) => wrapText(line, CHANGE, width));
 }
 
 /** Each field of an initial state, in about three lines. The fields of a record are listed one by one: `orders.settled = 0`. */
@@ -183,5 +183,5 @@ const fieldLines = (
         : entries.map(([entry, value]) => [`${name}.${entry}`, value] as const);
     })
     .map(([name, json]) =>
-      paragraph(`${name} = ${formatAbbreviated(json, maxLength)}`, CHANGE, width),
+      wrapText(`${name} = ${formatAbbreviated(json, maxLength)}`, CHANGE, width),
     );

@@ -13,7 +13,7 @@ import {
   sideOut,
 } from './message-arrows.ts';
 import { type ArrowText, arrowText, stepText } from './step-text.ts';
-import { heightOf, type Paragraph, paragraph, widthOfAll } from './text.ts';
+import { heightOf, type Paragraph, widthOfAll, wrapText } from './text.ts';
 
 /** One step: its boxes, its arrows and its height. */
 export interface ChartRow {
@@ -92,7 +92,7 @@ export function buildStepRow(step: DisplayStep, lane: number, chart: Chart): Cha
 function buildCells(step: DisplayStep, lane: number, last: number, width: number): readonly Cell[] {
   const { transition, isNoOp, shared, reads, abstract } = step;
   const isMarker = transition.kind === 'loss' || transition.kind === 'duplication';
-  const changes = (lines: readonly string[]) => lines.map((line) => paragraph(line, CHANGE, width));
+  const changes = (lines: readonly string[]) => lines.map((line) => wrapText(line, CHANGE, width));
   const cells: Cell[] = [];
   if (!isMarker && !isNoOp)
     cells.push({ name: 'step', lane, text: stepText(step, width), style: stepStyle(step) });
@@ -107,7 +107,7 @@ function buildCells(step: DisplayStep, lane: number, last: number, width: number
       style: shared.length > 0 ? SHARED : READ,
     });
   if (abstract !== undefined && abstract.kind !== 'stutters') {
-    const text = [paragraph(abstract.title, TITLE, width), ...changes(abstract.changes)];
+    const text = [wrapText(abstract.title, TITLE, width), ...changes(abstract.changes)];
     cells.push({ name: 'abstract', lane: last, text, style: abstractStyle(abstract.kind) });
   }
   return cells;

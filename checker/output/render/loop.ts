@@ -4,7 +4,7 @@ import { describeEnding } from '../../search/trace/phrases.ts';
 import type { Trace } from '../../search/trace/trace.ts';
 import { LOOP_LABEL, LOOP_TEXT, REGION } from './chart-style.ts';
 import { type Box, boxAt, type Diagram, PADDING, type Point, type Polyline } from './diagram.ts';
-import { heightOf, paragraph, widthOfAll } from './text.ts';
+import { heightOf, widthOfAll, wrapText } from './text.ts';
 
 /** Space above the first step of a cycle, for its heading. */
 export const LOOP_GAP = 24;
@@ -75,7 +75,7 @@ const loopLine = (name: string, points: readonly Point[]): Polyline => ({
 
 /** A label whose vertical centre is at `y`. */
 function drawLabel(name: string, label: string, y: number, maxWidth: number): Box {
-  const text = [paragraph(label, LOOP_LABEL, Math.max(maxWidth, TEXT_WIDTH))];
+  const text = [wrapText(label, LOOP_LABEL, Math.max(maxWidth, TEXT_WIDTH))];
   const height = heightOf(text);
   const rect = { left: 0, top: y - height / 2, width: widthOfAll(text) + 2 * PADDING, height };
   return boxAt(name, rect, text, LOOP_TEXT);

@@ -1,6 +1,6 @@
 import type { Json } from '../../language/values/canonical.ts';
 import { escapeInvisible } from '../../language/values/escape.ts';
-import { isList, isObject } from '../../language/values/json.ts';
+import { isJsonObject, isList } from '../../language/values/json.ts';
 
 const WIDTH = 100;
 
@@ -19,7 +19,7 @@ export function prettyJson(json: Json, indent = '', column = 0): string {
     const items = json.map((item) => inner + prettyJson(item, inner, inner.length));
     return `[\n${items.join(',\n')}\n${indent}]`;
   }
-  if (isObject(json)) {
+  if (isJsonObject(json)) {
     const members = Object.entries(json).map(([key, value]) => {
       const name = `${inner}${literal(key)}: `;
       return name + prettyJson(value, inner, name.length);
@@ -31,7 +31,7 @@ export function prettyJson(json: Json, indent = '', column = 0): string {
 
 function oneLine(json: Json): string {
   if (isList(json)) return json.length === 0 ? '[]' : `[${json.map(oneLine).join(', ')}]`;
-  if (!isObject(json)) return literal(json);
+  if (!isJsonObject(json)) return literal(json);
   const members = Object.entries(json).map(([key, value]) => `${literal(key)}: ${oneLine(value)}`);
   return members.length === 0 ? '{}' : `{ ${members.join(', ')} }`;
 }

@@ -30,7 +30,7 @@ import {
 import { type Box, type BoxStyle, boxAt, INSET, PADDING } from './diagram.ts';
 import type { Drawing } from './sequence-diagram.ts';
 import { stepTitle } from './step-text.ts';
-import { heightOf, type Paragraph, paragraph, scaleFont, widthOf } from './text.ts';
+import { heightOf, type Paragraph, scaleFont, textWidth, wrapText } from './text.ts';
 
 /** Space between frames. */
 const GAP = 14;
@@ -66,7 +66,7 @@ export function drawStoryboard(
   const items = Math.max(0, ...rows.map((row) => itemsWidth(row) - badgesWidth(row)));
   const steps = displayStepsOf(trace);
   const headings = frames.map((frame) =>
-    widthOf(frameHeading(frame, steps[frame.step - 1]!), FRAME_TITLE),
+    textWidth(frameHeading(frame, steps[frame.step - 1]!), FRAME_TITLE),
   );
   const heading = Math.min(MAX_HEADING_WIDTH, Math.max(MIN_FRAME_WIDTH, ...headings));
   const minWidth = Math.max(heading, names + badges + items) + 2 * PADDING;
@@ -104,7 +104,7 @@ export function drawStoryboard(
     bottom += height + GAP;
   }
   const right = columns * (frameWidth + GAP) - GAP;
-  const rule = [paragraph(describeFrames(trace), scaleFont(SMALL, scale), right - 2 * PADDING)];
+  const rule = [wrapText(describeFrames(trace), scaleFont(SMALL, scale), right - 2 * PADDING)];
   const rect = { left: 0, top: bottom - GAP / 2, width: right, height: heightOf(rule) };
   return {
     boxes: [...boxes, boxAt('rule', rect, rule)],
@@ -141,13 +141,11 @@ function frameTitle(
   scale: number,
 ): readonly Paragraph[] {
   return [
-    paragraph(frameHeading(frame, displayStep), scaleFont(FRAME_TITLE, scale), width),
+    wrapText(frameHeading(frame, displayStep), scaleFont(FRAME_TITLE, scale), width),
     ...[...describeReads(displayStep.sharedReads), ...displayStep.written].map((line) =>
-      paragraph(line, scaleFont(SUBHEADING, scale), width),
+      wrapText(line, scaleFont(SUBHEADING, scale), width),
     ),
-    ...displayStep.wrongResults.map((line) =>
-      paragraph(line, scaleFont(FRAME_WRONG, scale), width),
-    ),
+    ...displayStep.wrongResults.map((line) => wrapText(line, scaleFont(FRAME_WRONG, scale), width)),
   ];
 }
 
@@ -171,7 +169,7 @@ const drawRows = (
     const rect = { left: left + 3, top: top + index * height, width: width - 6, height };
     const name = `frame_${step}_${index + 1}`;
     const isChanged = JSON.stringify(items) !== JSON.stringify(previous?.shows[process] ?? items);
-    const title = [paragraph(process, scaleFont(PROCESS_NAME, scale), Infinity)];
+    const title = [wrapText(process, scaleFont(PROCESS_NAME, scale), Infinity)];
     let x = PADDING / scale + names - badgesWidth(items);
     return [
       boxAt(name, rect, title, isChanged ? CHANGED_ROW : undefined),
@@ -183,7 +181,7 @@ const drawRows = (
     ];
   });
 
-const nameWidth = (name: string): number => widthOf(name, PROCESS_NAME) + ITEM_GAP;
+const nameWidth = (name: string): number => textWidth(name, PROCESS_NAME) + ITEM_GAP;
 
 const itemsWidth = (items: readonly StoryboardPart[]): number =>
   sumOf(items, (item) => itemWidth(item) + ITEM_GAP);
@@ -222,9 +220,9 @@ function contentOf(item: StoryboardPart): ItemContent {
       };
 }
 
-const labelWidth = (label: string): number => (label === '' ? 0 : widthOf(label, FRAME_TEXT) + 5);
+const labelWidth = (label: string): number => (label === '' ? 0 : textWidth(label, FRAME_TEXT) + 5);
 
-const cellWidth = (text: string): number => Math.max(6, widthOf(text, BADGE_NAME)) + 8;
+const cellWidth = (text: string): number => Math.max(6, textWidth(text, BADGE_NAME)) + 8;
 
 const itemWidth = (item: StoryboardPart): number => {
   const { label, cells } = contentOf(item);
@@ -239,7 +237,7 @@ function drawItem(
   const { label, cells } = contentOf(item);
   const height = scale * ROW_HEIGHT;
   const width = scale * labelWidth(label) + 2 * PADDING;
-  const text = [paragraph(label, scaleFont(FRAME_TEXT, scale), Infinity)];
+  const text = [wrapText(label, scaleFont(FRAME_TEXT, scale), Infinity)];
   let x = left + scale * labelWidth(label);
   return [
     ...(label === '' ? [] : [boxAt(name, { left: left - PADDING, top, width, height }, text)]),
@@ -248,7 +246,7 @@ function drawItem(
       const rect = { left: x, top: top + 3, width: outerWidth - 3, height: height - 6 };
       x += outerWidth;
       const font = scaleFont('badge' in item ? BADGE_NAME : CELL_TEXT, scale);
-      const content = text === '' ? [] : [paragraph(text, font, Infinity)];
+      const content = text === '' ? [] : [wrapText(text, font, Infinity)];
       return boxAt(`${name}_${index + 1}`, rect, content, boxStyle, 'centre');
     }),
   ];

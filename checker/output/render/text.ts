@@ -41,7 +41,7 @@ const UNFINISHED_LIST = /^(.*\]) (→(?: \[[^\]]*)?)$/;
  * Wraps a string to a maximum width, between fields where possible. Lines after the first are indented.
  * @param maxLines the rest is truncated, so a text that names several changed fields must have no limit
  */
-export function paragraph(
+export function wrapText(
   text: string,
   style: TextStyle,
   width: number,
@@ -53,13 +53,13 @@ export function paragraph(
     .split(' ')
     .flatMap((token) => splitWord(token, style, width))) {
     const candidate = line === '' ? word : `${line} ${word}`;
-    if (line === '' || widthOf(candidate, style) <= width) {
+    if (line === '' || textWidth(candidate, style) <= width) {
       line = candidate;
       continue;
     }
     const [, finished, field] = UNFINISHED_LIST.exec(line) ?? UNFINISHED_FIELD.exec(line) ?? [];
     const carried = `${INDENT}${field} ${word}`;
-    const isCarried = finished !== undefined && widthOf(carried, style) <= width;
+    const isCarried = finished !== undefined && textWidth(carried, style) <= width;
     lines.push(isCarried ? finished : line);
     line = isCarried ? carried : `${INDENT}${word}`;
   }
@@ -73,11 +73,11 @@ export const heightOf = (paragraphs: readonly Paragraph[]): number =>
 export const widthOfAll = (paragraphs: readonly Paragraph[]): number =>
   Math.max(
     0,
-    ...paragraphs.flatMap(({ lines, style }) => lines.map((line) => widthOf(line, style))),
+    ...paragraphs.flatMap(({ lines, style }) => lines.map((line) => textWidth(line, style))),
   );
 
 /** Estimates the width of a string, generously enough for the wider common sans-serif fonts. */
-export function widthOf(text: string, { size, bold = false }: TextStyle): number {
+export function textWidth(text: string, { size, bold = false }: TextStyle): number {
   let ems = 0;
   for (const character of text) ems += emsOf(character);
   return ems * size * (bold ? 1.12 : 1);
@@ -96,11 +96,11 @@ function emsOf(character: string): number {
 
 /** Splits a word into chunks that fit a width. */
 function splitWord(word: string, style: TextStyle, width: number): readonly string[] {
-  if (widthOf(word, style) <= width) return [word];
+  if (textWidth(word, style) <= width) return [word];
   const chunks: string[] = [];
   let chunk = '';
   for (const character of word) {
-    if (chunk !== '' && widthOf(`${INDENT}${chunk}${character}`, style) > width) {
+    if (chunk !== '' && textWidth(`${INDENT}${chunk}${character}`, style) > width) {
       chunks.push(chunk);
       chunk = '';
     }

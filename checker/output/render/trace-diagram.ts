@@ -26,8 +26,8 @@ import {
   correctRules,
   describeSettings,
   diagramTitle,
-  headline,
   omittedText,
+  traceHeadline,
   variantChanges,
   verdictLine,
 } from './heading.ts';
@@ -38,10 +38,10 @@ import { drawStoryboardTable } from './storyboard-table.ts';
 import {
   heightOf,
   type Paragraph,
-  paragraph,
   scaleFont,
   type TextStyle,
   widthOfAll,
+  wrapText,
 } from './text.ts';
 
 const MIN_WIDTH = 460;
@@ -94,7 +94,7 @@ export function traceToDiagram(original: Trace): Diagram {
   const frames = hasTable
     ? drawStoryboardTable(trace, start, width, SCREEN.height - start - height - 8)
     : drawStoryboard(trace, start, width, scale);
-  const steps = [paragraph('Step by step', scaleFont(HEADING, scale), width)];
+  const steps = [wrapText('Step by step', scaleFont(HEADING, scale), width)];
   const subheading = {
     left: 0,
     top: frames.bottom + height + 26,
@@ -123,11 +123,10 @@ const MAX_SCALE = 1.7;
 
 function titleText(trace: Trace, width: number, scale: number): readonly Paragraph[] {
   const omissionNote = omittedText(displayStepsOf(trace));
-  const scaled = (text: string, style: TextStyle) =>
-    paragraph(text, scaleFont(style, scale), width);
+  const scaled = (text: string, style: TextStyle) => wrapText(text, scaleFont(style, scale), width);
   return [
     scaled(diagramTitle(trace), HEADING),
-    scaled(headline(trace), SUBHEADING),
+    scaled(traceHeadline(trace), SUBHEADING),
     ...variantChanges(trace).map((text) => scaled(text, FRAME_WRONG)),
     ...correctRules(trace).map((text) => scaled(text, FRAME_TEXT)),
     scaled(describeSettings(trace).join(',  '), SMALL),
@@ -145,11 +144,11 @@ function verdictText(trace: Trace, width: number, scale: number): readonly Parag
   const style = { ...HEADING, size: 14, colour: verdictColour(trace) };
   const noteStyle = scaleFont(FAIRNESS, scale);
   return [
-    paragraph(verdictLine(trace), scaleFont(style, scale), inner),
-    ...(isTold ? [] : [paragraph(reason, scaleFont(REASON, scale), inner)]),
-    ...(trace.calls === undefined ? [] : [paragraph(LINEARIZATION_LEGEND, noteStyle, inner)]),
-    ...(fairness === undefined ? [] : [paragraph(fairness, noteStyle, inner)]),
-    ...advice.map((line) => paragraph(line.trim(), scaleFont(FRAME_TEXT, scale), inner)),
+    wrapText(verdictLine(trace), scaleFont(style, scale), inner),
+    ...(isTold ? [] : [wrapText(reason, scaleFont(REASON, scale), inner)]),
+    ...(trace.calls === undefined ? [] : [wrapText(LINEARIZATION_LEGEND, noteStyle, inner)]),
+    ...(fairness === undefined ? [] : [wrapText(fairness, noteStyle, inner)]),
+    ...advice.map((line) => wrapText(line.trim(), scaleFont(FRAME_TEXT, scale), inner)),
   ];
 }
 

@@ -12,7 +12,7 @@ export interface ChangeSelection {
 }
 
 /** @param reasons why each affected spec is checked, by its name */
-export const selectionOf = (
+export const changedSelectionOf = (
   specs: readonly Spec[],
   reasons: ReadonlyMap<string, string>,
 ): ChangeSelection => ({

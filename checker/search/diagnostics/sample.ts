@@ -37,17 +37,17 @@ export function replaySample(configuration: Configuration, search: Exploration):
   const states = [...ends, ...executions.flatMap(statesOf)].slice(0, MAX_STATES);
   const objects = lazy(() => {
     const system = transitionSystemOf(configuration);
-    return objectsIn(states.map((state) => system.view(state).view));
+    return objectsInValue(states.map((state) => system.view(state).view));
   });
   return { executions, states, objects };
 }
 
 /** The plain objects, arrays, Records and collections in a value. */
-export function objectsIn(value: unknown, found = new Set<object>()): ReadonlySet<object> {
+export function objectsInValue(value: unknown, found = new Set<object>()): ReadonlySet<object> {
   if (!isObject(value) || found.has(value)) return found;
   if (!isImmutable(value) && !isPlain(value) && !Array.isArray(value)) return found;
   found.add(value);
   for (const child of isImmutable(value) ? value.toSeq() : Object.values(value))
-    objectsIn(child, found);
+    objectsInValue(child, found);
   return found;
 }

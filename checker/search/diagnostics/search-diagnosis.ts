@@ -12,7 +12,7 @@ import type { CheckResult, PropertyResult, SearchOptions } from '../engine/resul
 import type { Deadline } from '../limits/deadline.ts';
 import { setActivity } from '../limits/running-call.ts';
 import { watchVariables } from '../purity/changed-variables.ts';
-import { withSource } from '../purity/error-source.ts';
+import { withFunctionSource } from '../purity/error-source.ts';
 import { wrapUserFunctions } from '../semantics/call-functions.ts';
 import { CoverageRecorder } from './coverage/recorder.ts';
 import { type Detector, meets, type SearchObserver, type SearchStart } from './detector.ts';
@@ -97,7 +97,7 @@ export class SearchDiagnosis {
       explained = observer.explain?.(explained) ?? explained;
     for (const kind of [NotPure, Asymmetry, NotShiftInvariant, InvalidValue])
       if (explained instanceof kind)
-        explained.message = withSource(explained.message, this.configuration);
+        explained.message = withFunctionSource(explained.message, this.configuration);
     return explained;
   }
 }

@@ -4,7 +4,7 @@ import { descriptionOf } from '../semantics/transition-text.ts';
 const MAX_STEPS = 10;
 
 /** A sentence with the steps that lead to the state that a warning is about. Of a long path, it has the last ones. */
-export function stepsText(steps: readonly Transition[]): string {
+export function leadingStepsText(steps: readonly Transition[]): string {
   if (steps.length === 0) return 'This is an initial state.';
   const which =
     steps.length > MAX_STEPS ? `last ${MAX_STEPS} of the ${steps.length} steps` : 'steps';

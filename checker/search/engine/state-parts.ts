@@ -2,7 +2,7 @@
 
 import { groupBy, minBy } from '../../language/collections.ts';
 import { type Json, stringifyJson } from '../../language/values/canonical.ts';
-import { decodeJson, isObject } from '../../language/values/json.ts';
+import { decodeJson, isJsonObject } from '../../language/values/json.ts';
 import type { ConnectionEnd } from '../semantics/connection-end.ts';
 import type { MessageJson, StateJson } from '../semantics/transition.ts';
 
@@ -208,4 +208,4 @@ function flattenParts(name: string, json: Json): readonly MeasuredValue[] {
   }
 }
 
-const hasTag = (json: Json | undefined, tag: string): boolean => isObject(json) && tag in json;
+const hasTag = (json: Json | undefined, tag: string): boolean => isJsonObject(json) && tag in json;

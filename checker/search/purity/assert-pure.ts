@@ -21,7 +21,7 @@ import { casesOf, type PredicateInput } from '../semantics/evaluate-predicate.ts
 import type { Transition } from '../semantics/transition.ts';
 import type { ModelState, Successor, TransitionSystem } from '../semantics/transition-system.ts';
 import { actionOf } from '../semantics/transition-text.ts';
-import { withSource } from './error-source.ts';
+import { withFunctionSource } from './error-source.ts';
 
 /** The results of a model and its spec in one state, by function. A function has one result for each alternative. */
 type Results = ReadonlyMap<string, readonly Result[]>;
@@ -72,7 +72,7 @@ export function assertPure(
     .flatMap((from) => from.get(name) ?? [])
     .find((one) => !isShared(one));
   const text = `${configuration.spec}: ${name} ${message}`;
-  throw new ModelError(withSource(text, configuration, odd?.transition));
+  throw new ModelError(withFunctionSource(text, configuration, odd?.transition));
 }
 
 const keysOf = (results: Results, name: string): readonly string[] =>

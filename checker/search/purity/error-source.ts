@@ -11,7 +11,7 @@ import type { Transition } from '../semantics/transition.ts';
  * Inserts the file and line of a function after the first line of a message, if they are known.
  * @param step the step that runs the function; without it, the message must begin with the function's name
  */
-export function withSource(
+export function withFunctionSource(
   message: string,
   configuration: Configuration,
   step?: Transition,

@@ -17,7 +17,7 @@ import { replayPath } from '../trace/build-trace.ts';
 import { lastStateOf, statesOf } from '../trace/execution.ts';
 import type { SearchPath } from '../trace/trace.ts';
 import { findCachedRead } from './cached-reads.ts';
-import { withSource } from './error-source.ts';
+import { withFunctionSource } from './error-source.ts';
 
 /** Evaluates a model in a fresh copy of the program. All modules are loaded from scratch, so no earlier call can influence the results. */
 export type FreshCopy = (selection: Selection, label: EvaluationRequest) => Iterable<FreshResults>;
@@ -146,7 +146,9 @@ function compareResults(
       const message =
         `${spec}: ${label} depends on earlier calls of the model.\n` +
         `  state: ${original.state()}\n  result after the search: ${stale?.format() ?? 'none'}\n  result in a freshly loaded copy: ${expected?.format() ?? 'none'}\n${HIDDEN_STATE_REMEDY}`;
-      throw new ModelError(withSource(message, configuration, (stale ?? expected)?.transition));
+      throw new ModelError(
+        withFunctionSource(message, configuration, (stale ?? expected)?.transition),
+      );
     }
   }
 }

@@ -16,7 +16,7 @@ import { isObjectOrFunction } from '../reflection/functions-in.ts';
 import { hiddenContents, isProxy } from '../reflection/hidden-contents.ts';
 import { isBundled, readableVariables } from '../reflection/readable-variables.ts';
 import { sampleResults } from '../semantics/result-sampling.ts';
-import { digestOf, type InputDigests, inputDigests } from './external-inputs.ts';
+import { digestOfInput, type InputDigests, inputDigests } from './external-inputs.ts';
 
 /** For each spec, the digests of its values and of its behaviour, by their descriptions. */
 const effects = new Map<string, Record<string, string>>();
@@ -24,7 +24,10 @@ const effects = new Map<string, Record<string, string>>();
 const effectsOf = (spec: string) => getOrCreate(effects, spec, () => ({}));
 
 /** All that is known so far about the inputs of a spec in this program. */
-export const inputsOf = (spec: string): InputDigests => ({ ...inputDigests(), ...effectsOf(spec) });
+export const programInputsOf = (spec: string): InputDigests => ({
+  ...inputDigests(),
+  ...effectsOf(spec),
+});
 
 /** The names of the specs whose values have been recorded. */
 export const recordedSpecs = (): readonly string[] => [...effects.keys()];
@@ -36,7 +39,7 @@ export const recordedSpecs = (): readonly string[] => [...effects.keys()];
 export function recordValues(specs: readonly Spec[]): void {
   for (const spec of specs.filter(({ name }) => isBundled() && !effects.has(name)))
     for (const [variable, data] of dataByVariable(spec))
-      effectsOf(spec.name)[`the value of ${variable} (spec ${spec.name})`] = digestOf(data);
+      effectsOf(spec.name)[`the value of ${variable} (spec ${spec.name})`] = digestOfInput(data);
 }
 
 /** The data that each variable leads to, as a flat list. Shared data counts for the first variable that reaches it. */
@@ -84,7 +87,7 @@ export async function recordBehaviour(configuration: Configuration): Promise<voi
     runAttributed(`${spec}: a function of the model or a property`, () => ignoringErrors(sample)),
   );
   const settings = JSON.stringify({ ...parameters, variant, mutation, selectedProperties });
-  effectsOf(spec)[`the behaviour of ${spec} with ${settings}`] = digestOf(results);
+  effectsOf(spec)[`the behaviour of ${spec} with ${settings}`] = digestOfInput(results);
 }
 
 /** Makes a runner record the behaviour of each model that holds. Only then are the sampled functions known to return. */

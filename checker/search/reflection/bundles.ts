@@ -4,7 +4,7 @@
  */
 
 import { getOrCreate } from '../../language/collections.ts';
-import { positionOf, scriptIdOf, useUserScript } from './closure-inspection.ts';
+import { scriptIdOf, scriptPositionOf, useUserScript } from './closure-inspection.ts';
 import { syntaxOf } from './function-syntax.ts';
 
 export type BundleName = 'holds' | 'user';
@@ -54,7 +54,7 @@ export function sourceNameIn(fn: object, name: string): string {
   const first = getOrCreate(
     firstLinesBySource,
     source,
-    () => (positionOf(fn, sourceNameIn)?.lineNumber ?? 0) + 1,
+    () => (scriptPositionOf(fn, sourceNameIn)?.lineNumber ?? 0) + 1,
   );
   const names = source.split('\n').map((_, row) => bundles?.sourceName(name, first + row));
   return names.find((found) => found !== undefined) ?? name;

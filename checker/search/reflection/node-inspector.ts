@@ -3,7 +3,7 @@ import type { Inspector } from '../../language/inspector.ts';
 import { sourceNameIn } from './bundles.ts';
 import { hiddenSlotsOf, withScopes } from './closure-inspection.ts';
 import { functionLocation } from './function-location.ts';
-import { childrenOf, syntaxOf } from './function-syntax.ts';
+import { childNodesOf, syntaxOf } from './function-syntax.ts';
 import { isProxy } from './hidden-contents.ts';
 import { watchPendingWork } from './pending-work.ts';
 
@@ -46,7 +46,7 @@ const EQUALITY = ['===', '!==', '==', '!='];
 
 /** The expressions that a function compares by identity. */
 function comparedIn(node: Node): readonly Node[] {
-  const inner = childrenOf(node).flatMap(comparedIn);
+  const inner = childNodesOf(node).flatMap(comparedIn);
   if (node.type === 'SwitchCase' && node.test) return [node.test, ...inner];
   const isEquality = node.type === 'BinaryExpression' && EQUALITY.includes(node.operator);
   return isEquality ? [node.left, node.right, ...inner] : inner;

@@ -11,13 +11,13 @@ export interface ModelCall {
   run(input: unknown): unknown;
 }
 
-/** Undefined outside `collectCalls`. */
+/** Undefined outside `collectModelCalls`. */
 const collected = new DynamicVariable<ModelCall[] | undefined>(undefined);
 
 export const noteCall = (call: ModelCall) => collected.value?.push(call);
 
 /** Computes successors, and also returns the calls that this makes. */
-export function collectCalls<Result>(compute: () => Result): readonly [Result, ModelCall[]] {
+export function collectModelCalls<Result>(compute: () => Result): readonly [Result, ModelCall[]] {
   const calls: ModelCall[] = [];
   return [collected.with(calls, compute), calls];
 }

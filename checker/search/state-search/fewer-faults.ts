@@ -27,7 +27,7 @@ import {
   initialExecutions,
   lastStateOf,
   type ModelExecution,
-  pathOf,
+  searchPathOf,
 } from '../trace/execution.ts';
 import { allStepsOf, type SearchPath } from '../trace/trace.ts';
 
@@ -133,5 +133,5 @@ function pathIn(configuration: Configuration, path: SearchPath): SearchPath | un
     path.steps.map(({ transition }) => transition),
     (execution, index) => isAt(execution, path.steps[index]!.state),
   );
-  return 'obstacle' in executions ? undefined : { ...path, ...pathOf(executions[0]!) };
+  return 'obstacle' in executions ? undefined : { ...path, ...searchPathOf(executions[0]!) };
 }

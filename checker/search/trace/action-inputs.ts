@@ -10,7 +10,7 @@ import { transitionOf } from '../semantics/state-machine.ts';
 import type { Transition } from '../semantics/transition.ts';
 import type { ModelState } from '../semantics/transition-system.ts';
 import { transitionKey } from '../semantics/transition-text.ts';
-import { nameOf } from './actors.ts';
+import { actorName } from './actors.ts';
 import { type ModelExecution, statesOf } from './execution.ts';
 import { type Read, ReadRecorder } from './read-recorder.ts';
 import type { StatePath, TraceStep } from './trace.ts';
@@ -47,7 +47,7 @@ export function inputsOfSteps(
 }
 
 const partOf = ({ keys: [field, key] }: Read): StatePath =>
-  key === undefined ? [String(field)] : [String(field), nameOf(canonicalJson(key))];
+  key === undefined ? [String(field)] : [String(field), actorName(canonicalJson(key))];
 
 /** The number of the first step after `step` that changes the result of a read; 0 if none does. */
 function nextChange({ resultIn }: Read, states: readonly ModelState[], step: number): number {

@@ -7,7 +7,7 @@ import { formatJson } from '../../language/values/format.ts';
 import {
   decodeJson,
   isHiddenField,
-  isObject,
+  isJsonObject,
   type JsonObject,
 } from '../../language/values/json.ts';
 import { compareNaturally } from '../../language/values/sort-by-key.ts';
@@ -41,11 +41,11 @@ export function actorsOf({ processes, initial, steps }: Trace): Actors {
   const keys = Object.keys(initial).map((field) => ({ field, owners: keysOf(valuesOf(field)) }));
   const isActor = (json: Json) =>
     isId(json) ||
-    keys.some(({ owners }) => owners.has(nameOf(json))) ||
-    Object.hasOwn(initial, nameOf(json));
+    keys.some(({ owners }) => owners.has(actorName(json))) ||
+    Object.hasOwn(initial, actorName(json));
   const activeNames = steps.flatMap(({ transition }) => {
     const actor = candidatesOf(transition).find(isActor);
-    return actor === undefined ? [] : [nameOf(actor)];
+    return actor === undefined ? [] : [actorName(actor)];
   });
   const perActor = keys.filter(({ owners }) => activeNames.some((name) => owners.has(name)));
   const names = new Set([...activeNames, ...perActor.flatMap(({ owners }) => [...owners])]);
@@ -78,7 +78,7 @@ const isOneRecord = (entries: readonly Entry[]): boolean =>
 /** The actor that takes a step; undefined if none does. */
 export const actorIn = (transition: Transition, { names }: Actors): string | undefined =>
   candidatesOf(transition)
-    .map(nameOf)
+    .map(actorName)
     .find((name) => names.includes(name));
 
 /** The local state of an actor. If that is a single record, returns the record's fields. */
@@ -122,7 +122,7 @@ export function entriesByName(json: Json): ReadonlyMap<string, Json> {
   const shape = decodeJson(json);
   switch (shape.kind) {
     case 'map':
-      return new Map(shape.entries.map(([key, value]) => [nameOf(key), value]));
+      return new Map(shape.entries.map(([key, value]) => [actorName(key), value]));
     case 'record':
       return new Map(Object.entries(shape.fields));
     case 'list':
@@ -133,6 +133,7 @@ export function entriesByName(json: Json): ReadonlyMap<string, Json> {
 }
 
 /** The name of an actor, or of the key of its local state. */
-export const nameOf = (json: Json): string => (typeof json === 'string' ? json : formatJson(json));
+export const actorName = (json: Json): string =>
+  typeof json === 'string' ? json : formatJson(json);
 
-const isId = (json: Json): boolean => isObject(json) && '#id' in json;
+const isId = (json: Json): boolean => isJsonObject(json) && '#id' in json;

@@ -2,7 +2,7 @@
 
 import type { Configuration } from '../../language/spec/configuration.ts';
 import type { Json } from '../../language/values/canonical.ts';
-import { HIDDEN_FIELD, isList, isObject } from '../../language/values/json.ts';
+import { HIDDEN_FIELD, isJsonObject, isList } from '../../language/values/json.ts';
 import { exceededBound } from '../semantics/configured-system.ts';
 import type { StateJson, Transition } from '../semantics/transition.ts';
 import { descriptionOf } from '../semantics/transition-text.ts';
@@ -98,10 +98,10 @@ function matchesLoosely(saved: Json, current: Json | undefined): boolean {
       saved.length === current.length &&
       saved.every((item, index) => matchesLoosely(item, current[index]))
     );
-  if (!isObject(saved)) return maskVolatile(saved) === maskVolatile(current);
+  if (!isJsonObject(saved)) return maskVolatile(saved) === maskVolatile(current);
   // A restart used to erase the results of a server's requests.
   if (saved['at'] === 'idle') return true;
-  if (!isObject(current)) return false;
+  if (!isJsonObject(current)) return false;
   return Object.entries(saved).every(
     ([name, value]) =>
       name === HIDDEN_FIELD ||

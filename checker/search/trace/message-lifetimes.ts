@@ -1,7 +1,7 @@
 /** Follows each message of a trace from its sending to its delivery or loss, so that reports and diagrams can show both, or that it never arrives. */
 
 import { areEqualJson, type Json, stringifyJson } from '../../language/values/canonical.ts';
-import { isList, isObject } from '../../language/values/json.ts';
+import { isJsonObject, isList } from '../../language/values/json.ts';
 import { uniqueBy } from '../../language/values/sort-by-key.ts';
 import { attemptedStep, type MessageJson } from '../semantics/transition.ts';
 import { laneOf } from '../semantics/transition-text.ts';
@@ -143,8 +143,8 @@ const initialLifetimes = ({ initial, processes }: Trace): readonly MutableLifeti
 /** The messages in the entry `network` of a state. */
 export const messagesIn = (network: Json = []): readonly Omit<LostMessage, 'sentAt'>[] =>
   (isList(network) ? network : []).flatMap((envelope) => {
-    const { from, to, message } = isObject(envelope) ? envelope : {};
-    return isObject(message) && 'kind' in message
+    const { from, to, message } = isJsonObject(envelope) ? envelope : {};
+    return isJsonObject(message) && 'kind' in message
       ? [{ from: `${from}`, to: `${to}`, message: { ...message, kind: `${message['kind']}` } }]
       : [];
   });

@@ -3,7 +3,7 @@
 import { minBy, ownValue } from '../../language/collections.ts';
 import { type Json, stringifyJson } from '../../language/values/canonical.ts';
 import { formatJson } from '../../language/values/format.ts';
-import { isList, isObject, type JsonObject } from '../../language/values/json.ts';
+import { isJsonObject, isList, type JsonObject } from '../../language/values/json.ts';
 
 /** A path at which a trace and the model differ, with the value of each. */
 export interface TraceMismatch {
@@ -15,7 +15,7 @@ export interface TraceMismatch {
 /** Finds the innermost paths at which two JSON values differ. */
 export function findMismatches(trace: Json, model: Json, path: string): readonly TraceMismatch[] {
   if (stringifyJson(trace) === stringifyJson(model)) return [];
-  if (isObject(trace) && isObject(model)) return compareObjects(trace, model, path);
+  if (isJsonObject(trace) && isJsonObject(model)) return compareObjects(trace, model, path);
   if (isList(trace) && isList(model) && trace.length === model.length)
     return trace.flatMap((item, index) =>
       findMismatches(item, model[index] ?? null, `${path}[${index}]`),

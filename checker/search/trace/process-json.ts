@@ -3,7 +3,7 @@
 import { ownValue } from '../../language/collections.ts';
 import type { TickRanges } from '../../language/model/effects.ts';
 import type { Json } from '../../language/values/canonical.ts';
-import { isObject, type JsonObject } from '../../language/values/json.ts';
+import { isJsonObject, type JsonObject } from '../../language/values/json.ts';
 import type { Transition } from '../semantics/transition.ts';
 
 /** The statuses of a process other than up. */
@@ -24,12 +24,12 @@ interface ProcessJson {
 
 /** Reads a process's state from a trace. */
 export function decodeProcess(json: Json = null): ProcessJson {
-  const status = STATUSES.find((name) => isObject(json) && `#${name}` in json);
-  const inner = status !== undefined && isObject(json) ? (json[`#${status}`] ?? null) : json;
-  if (!isObject(inner) || inner['#timed'] === undefined)
+  const status = STATUSES.find((name) => isJsonObject(json) && `#${name}` in json);
+  const inner = status !== undefined && isJsonObject(json) ? (json[`#${status}`] ?? null) : json;
+  if (!isJsonObject(inner) || inner['#timed'] === undefined)
     return { status, local: inner, timers: {}, skew: 0, clock: null };
   const { '#timed': local, timers = {}, ahead: skew = 0, clock = null } = inner;
-  return { status, local, timers: isObject(timers) ? timers : {}, skew, clock };
+  return { status, local, timers: isJsonObject(timers) ? timers : {}, skew, clock };
 }
 
 /**

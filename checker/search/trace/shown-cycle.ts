@@ -9,14 +9,14 @@ import type { Property } from '../../language/property/property.ts';
 import type { Configuration } from '../../language/spec/configuration.ts';
 import { areEqualJson, type Json, stringifyJson } from '../../language/values/canonical.ts';
 import { canonicalKey } from '../../language/values/canonical-key.ts';
-import { isObject } from '../../language/values/json.ts';
+import { isJsonObject } from '../../language/values/json.ts';
 import { checkDeadline } from '../limits/deadline.ts';
 import { exceededBound } from '../semantics/configured-system.ts';
 import { jsonOfMessage } from '../semantics/protocol-state.ts';
 import type { ModelState, Successor } from '../semantics/transition-system.ts';
-import { actionOf, laneOf, signatureOf } from '../semantics/transition-text.ts';
+import { actionOf, laneOf, transitionSignature } from '../semantics/transition-text.ts';
 import { normalise } from './check-draws.ts';
-import { type ModelExecution, pathOf, statesOf } from './execution.ts';
+import { type ModelExecution, searchPathOf, statesOf } from './execution.ts';
 import { confirmLasso } from './lasso.ts';
 import { decodeProcess } from './process-json.ts';
 import { shortTour, type TourEdge } from './tour.ts';
@@ -55,7 +55,7 @@ export function withShownCycle(
     const shown = { ...closed, steps: closed.steps.slice(0, length) };
     const cycle = confirmLasso(configuration, property, shown, loop, { mustBeClosed: false });
     if (typeof cycle === 'string') continue;
-    const { steps } = pathOf(closed);
+    const { steps } = searchPathOf(closed);
     return {
       ...cycle,
       path: { ...path, loop, steps: steps.slice(0, length), otherDraws: steps.slice(length) },
@@ -141,7 +141,7 @@ function kindOf({ system }: ModelExecution, source: ModelState, step: Successor)
 }
 
 const changedPart = (before: Json, after: Json): Json =>
-  isObject(before) && isObject(after)
+  isJsonObject(before) && isJsonObject(after)
     ? filterEntries(after, ([name, value]) => !areEqualJson(before[name], value))
     : after;
 
@@ -149,14 +149,14 @@ const changedPart = (before: Json, after: Json): Json =>
 function labelsOf(json: Json): Json {
   const label = (value: Json) =>
     typeof value === 'string' || typeof value === 'boolean' ? value : null;
-  return isObject(json) && !('#id' in json)
+  return isJsonObject(json) && !('#id' in json)
     ? Object.fromEntries(Object.entries(json).map(([name, value]) => [name, label(value)]))
     : label(json);
 }
 
 /** Compares two steps apart from their messages' contents, whose rising numbers may differ. */
 const isSameStep = (a: Successor, b: Successor): boolean =>
-  signatureOf(a.transition) === signatureOf(b.transition) &&
+  transitionSignature(a.transition) === transitionSignature(b.transition) &&
   canonicalKey(a.choice) === canonicalKey(b.choice);
 
 /** Continues an execution along some edges, with the rising numbers that it has by then; undefined if the model does not allow that. */

@@ -4,7 +4,7 @@ import { isCollection, Record } from 'immutable';
 import { getOrCreate } from '../../language/collections.ts';
 import type { ProtocolInstance } from '../../language/model/instance.ts';
 import { objectOf } from '../../language/model/mutable/object-view.ts';
-import { toPlainData } from '../../language/model/mutable/plain-data.ts';
+import { plainCopyOf } from '../../language/model/mutable/plain-data.ts';
 import { isPlain } from '../../language/values/canonical-key.ts';
 import { formatModelValue } from '../../language/values/format.ts';
 import { ProcessId } from '../../language/values/process-id.ts';
@@ -105,7 +105,7 @@ export class Goals {
     if (projection === undefined) return goals;
     // A role's projection is called only with that role's local states.
     const [from, to] = [before, after].map((local) =>
-      this.#format(toPlainData(projection(objectOf(this.#protocol, local) as never))),
+      this.#format(plainCopyOf(projection(objectOf(this.#protocol, local) as never))),
     );
     return from === to ? goals : [...goals, `${role}: ${from} → ${to} by ${cause}`];
   }

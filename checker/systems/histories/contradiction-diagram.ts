@@ -11,7 +11,7 @@ import {
 } from '../../output/render/chart-style.ts';
 import { type Box, boxAt, PADDING, type Polyline } from '../../output/render/diagram.ts';
 import { diagramToSvg } from '../../output/render/diagram-svg.ts';
-import { paragraph, type TextStyle, widthOf } from '../../output/render/text.ts';
+import { type TextStyle, textWidth, wrapText } from '../../output/render/text.ts';
 import { clip } from '../../output/report/layout.ts';
 import { overlappingCalls } from './contradiction-finder.ts';
 import type { RecordedCall } from './recorded-call.ts';
@@ -42,7 +42,7 @@ export function drawContradiction(
     .toSorted((a, b) => a.from - b.from);
   const clients = [...new Set(visibleCalls.map(({ client }) => client))];
   const nameWidth = Math.max(
-    ...clients.map((client) => widthOf(escapeInvisible(client), LANE_NAME)),
+    ...clients.map((client) => textWidth(escapeInvisible(client), LANE_NAME)),
   );
   const axis = layOutTimeAxis(visibleCalls, start, end, nameWidth + 3 * PADDING);
   const x = (time: number) => axis.get(Math.min(Math.max(time, start), end))!;
@@ -57,7 +57,7 @@ export function drawContradiction(
       ...callStyle(isCulprit ? 'unlinearizable' : 'pending'),
       dashed: call.to === undefined,
     };
-    const text = [paragraph(barLabel(call), isCulprit ? TITLE : CHANGE, Infinity)];
+    const text = [wrapText(barLabel(call), isCulprit ? TITLE : CHANGE, Infinity)];
     return boxAt(`call_${index + 1}`, { left, top, width, height: LANE - 8 }, text, style);
   });
   const lines = [...axis.values()].map((position, index): Polyline => {
@@ -72,7 +72,7 @@ export function drawContradiction(
       ...clients.map((client, lane) => label(client, 0, TOP + lane * LANE + 5, LANE_NAME)),
       ...[...axis].map(([time, position]) => {
         const bounds = { left: position - LANE / 2, top: bottom + 4, width: LANE, height: 16 };
-        const text = [paragraph(String(time), SMALL, Infinity)];
+        const text = [wrapText(String(time), SMALL, Infinity)];
         return boxAt('time', bounds, text, undefined, 'centre');
       }),
       ...bars,
@@ -81,8 +81,8 @@ export function drawContradiction(
 }
 
 const label = (text: string, left: number, top: number, style: TextStyle): Box =>
-  boxAt('label', { left, top, width: widthOf(text, style) + 2 * PADDING, height: 20 }, [
-    paragraph(text, style, Infinity),
+  boxAt('label', { left, top, width: textWidth(text, style) + 2 * PADDING, height: 20 }, [
+    wrapText(text, style, Infinity),
   ]);
 
 /** The x coordinate of each invocation and completion, far enough apart for the labels of the bars. */
@@ -99,10 +99,10 @@ function layOutTimeAxis(
   for (const time of [...times].sort((a, b) => a - b)) {
     const minPositions = calls
       .filter((call) => clamp(completionTime(call)) === time && call.from < time)
-      .map((call) => axis.get(clamp(call.from))! + widthOf(barLabel(call), TITLE) + 2 * PADDING);
+      .map((call) => axis.get(clamp(call.from))! + textWidth(barLabel(call), TITLE) + 2 * PADDING);
     const position = Math.ceil(Math.max(next, ...minPositions));
     axis.set(time, position);
-    next = position + 8 + widthOf(String(time), TITLE);
+    next = position + 8 + textWidth(String(time), TITLE);
   }
   return axis;
 }

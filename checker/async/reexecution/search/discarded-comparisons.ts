@@ -4,7 +4,7 @@ import type { Node } from 'estree';
 import type { Finding } from '../../../language/findings/finding.ts';
 import type { Subject } from '../../../language/model/subject.ts';
 import type { Property } from '../../../language/property/property.ts';
-import { childrenOf, syntaxOf } from '../../../search/reflection/function-syntax.ts';
+import { childNodesOf, syntaxOf } from '../../../search/reflection/function-syntax.ts';
 
 export function discardedComparisons({ name, atEnd }: Property<Subject>): readonly Finding[] {
   const syntax = atEnd && syntaxOf(atEnd);
@@ -23,7 +23,7 @@ export function discardedComparisons({ name, atEnd }: Property<Subject>): readon
 
 const discardsCondition = (node: Node): boolean =>
   (node.type === 'ExpressionStatement' && isCondition(node.expression)) ||
-  childrenOf(node).some(discardsCondition);
+  childNodesOf(node).some(discardsCondition);
 
 function isCondition(node: Node): boolean {
   if (node.type === 'LogicalExpression') return isCondition(node.right);

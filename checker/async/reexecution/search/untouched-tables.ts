@@ -1,7 +1,7 @@
 /** Keeps the tables that no execution changes out of the comparison for `serializable`, so that their size does not matter. */
 
 import { filterEntries, mapValues } from '../../../language/collections.ts';
-import { isObject, type Json } from '../../../language/values/json.ts';
+import { isJsonObject, type Json } from '../../../language/values/json.ts';
 import type { FinalData } from './final-data.ts';
 
 /** A table has the same JSON object in every outcome until its rows change. */
@@ -10,8 +10,8 @@ export class UntouchedTables {
 
   /** Returns whether a table that was untouched so far has changed in this outcome. */
   note(outcome: FinalData): boolean {
-    const members = Object.values(outcome).filter(isObject);
-    const present = new Set<Json>(members.flatMap(Object.values).filter(isObject));
+    const members = Object.values(outcome).filter(isJsonObject);
+    const present = new Set<Json>(members.flatMap(Object.values).filter(isJsonObject));
     const before = this.#tables ?? [...present];
     this.#tables = before.filter((table) => present.has(table));
     return this.#tables.length < before.length;
@@ -19,6 +19,8 @@ export class UntouchedTables {
 
   readonly omit = (outcome: FinalData): FinalData =>
     mapValues(outcome, (data) =>
-      isObject(data) ? filterEntries(data, ([, table]) => !this.#tables?.includes(table)) : data,
+      isJsonObject(data)
+        ? filterEntries(data, ([, table]) => !this.#tables?.includes(table))
+        : data,
     );
 }

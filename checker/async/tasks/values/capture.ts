@@ -5,7 +5,7 @@
 
 import { isImmutable } from 'immutable';
 import { ignoringErrors, ModelError } from '../../../language/errors.ts';
-import { isLiteral } from '../../../language/values/malformed-values.ts';
+import { isObjectLiteral } from '../../../language/values/malformed-values.ts';
 import { KINDS, type KindName, keysOf, kindOf } from './built-in-objects.ts';
 import { type Internable, nameOf } from './class-table.ts';
 import {
@@ -193,7 +193,7 @@ function hasDefaultClass(object: object, prototype: object, kind: KindName | und
     return true;
   // The literals and arrays of another realm are ordinary, too.
   if (kind === 'Array') return Array.isArray(prototype);
-  return kind === undefined && isLiteral(object) && nameOf(prototype) === 'Object';
+  return kind === undefined && isObjectLiteral(object) && nameOf(prototype) === 'Object';
 }
 
 function stepInMap(contents: readonly unknown[], index: number): string | number {

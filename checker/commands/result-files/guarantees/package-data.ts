@@ -58,11 +58,11 @@ const contents = new WeakMap<object, readonly unknown[]>();
 const contentsOf = (object: object): readonly unknown[] =>
   getOrCreate(contents, object, () => {
     const hidden = isValueClass(object.constructor) ? withScopes((inspect) => inspect(object)) : [];
-    return [...[object, ...hidden].flatMap(fieldsOf), ...(hiddenContents(object) ?? [])];
+    return [...[object, ...hidden].flatMap(sortedFieldsOf), ...(hiddenContents(object) ?? [])];
   });
 
 /** The fields of an object in alphabetical order. A getter counts as a function. */
-export const fieldsOf = (object: object): readonly unknown[] =>
+export const sortedFieldsOf = (object: object): readonly unknown[] =>
   Object.keys(object)
     .toSorted()
     .flatMap((key) => {

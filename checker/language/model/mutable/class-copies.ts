@@ -6,9 +6,9 @@
 
 import { DynamicVariable } from '../../dynamic-variable.ts';
 import { ModelError } from '../../errors.ts';
-import { isCalledByUser } from '../../findings/stack.ts';
+import { captureIsCalledByUser } from '../../findings/stack.ts';
 import { HIDDEN_FIELD } from '../../values/json.ts';
-import { isLiteral } from '../../values/malformed-values.ts';
+import { isObjectLiteral } from '../../values/malformed-values.ts';
 
 /** The guards are off by default, because the checker and services treat copies as plain data. */
 export const areGuardsOn = new DynamicVariable(false);
@@ -32,7 +32,7 @@ function guardForClass(prototype: object): ProxyHandler<object> {
       // Libraries read the constructor and the tag to recognise plain data. The engine reads a whole local state on the user's behalf.
       if (name !== 'constructor' && name !== Symbol.toStringTag)
         reject(`"${String(name)}", which is a getter or a method,`);
-      if (name === 'constructor' && (HIDDEN_FIELD in fields || isCalledByUser(get)()))
+      if (name === 'constructor' && (HIDDEN_FIELD in fields || captureIsCalledByUser(get)()))
         reject('the class');
     }
     return Reflect.get(fields, name);
@@ -40,7 +40,7 @@ function guardForClass(prototype: object): ProxyHandler<object> {
   function getPrototypeOf(): object {
     // Optimised code evaluates `instanceof` without calling `Symbol.hasInstance`.
     const callees = [Function.prototype[Symbol.hasInstance], getPrototypeOf];
-    if (areGuardsOn.value && callees.some((callee) => isCalledByUser(callee)()))
+    if (areGuardsOn.value && callees.some((callee) => captureIsCalledByUser(callee)()))
       reject('the class');
     return Object.prototype;
   }
@@ -61,7 +61,9 @@ function guard<Fields extends object>(fields: Fields, handler?: ProxyHandler<obj
 
 /** The plain copy of an object, from its converted fields. It is guarded if the object has a class. */
 export const asCopyOf = <Fields extends object>(original: object, fields: Fields): Fields =>
-  isLiteral(original) ? fields : guard(fields, guardForClass(Object.getPrototypeOf(original)));
+  isObjectLiteral(original)
+    ? fields
+    : guard(fields, guardForClass(Object.getPrototypeOf(original)));
 
 /** Gives an object the guard, if any, of the one from which it is derived. */
 export const withGuardOf = <Fields extends object>(source: object, fields: Fields): Fields =>
@@ -72,7 +74,7 @@ function getOmitted(fields: object, name: string | symbol): unknown {
     areGuardsOn.value &&
     typeof name === 'string' &&
     !(name in fields) &&
-    isCalledByUser(getOmitted)()
+    captureIsCalledByUser(getOmitted)()
   )
     rejectRead(
       `"${name}" of a function, a list of processes or a back reference, which a copy omits`,

@@ -13,7 +13,7 @@ import { defineField, formatPath, isScalar, reject, snapshotField } from './snap
 const HIDDEN = snapshotField('');
 
 /** The snapshot in a result of `Serialiser.record`, whose internal (hidden) fields take precedence over those that properties see. */
-export function snapshotOf(record: Snapshot): unknown {
+export function snapshotInRecord(record: Snapshot): unknown {
   const fields = {};
   for (const name of Object.keys(record)) {
     const hidden = name.startsWith(HIDDEN) && record[name];

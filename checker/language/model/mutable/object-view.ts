@@ -7,7 +7,7 @@ import { ProcessId } from '../../values/process-id.ts';
 import { PEEK, PROXY_TARGET } from '../../values/state-value.ts';
 import type { ModelInstance } from '../instance.ts';
 import { definitionOf, restoreObjects } from './pure-role.ts';
-import { itemsOf } from './serialise.ts';
+import { builtInItemsOf } from './serialise.ts';
 import {
   formatPath,
   type KeyPath,
@@ -52,7 +52,7 @@ function createView(paths: ObjectView['paths'], local: Snapshot): ObjectView {
 }
 
 function contentsOf(object: object): readonly unknown[] {
-  const contents: unknown[] = [Object.getPrototypeOf(object), ...(itemsOf(object) ?? [])];
+  const contents: unknown[] = [Object.getPrototypeOf(object), ...(builtInItemsOf(object) ?? [])];
   for (const key of Reflect.ownKeys(object)) contents.push(key, Reflect.get(object, key));
   return contents;
 }

@@ -15,13 +15,13 @@ export const hexOf = (bytes: Uint8Array): string =>
   Array.from(bytes, (byte) => byte.toString(16).padStart(2, '0')).join('');
 
 /** The result has the type `Data`. A function, a list of processes and a reference back to an enclosing object become `OMITTED`. */
-export function toPlainData(value: unknown, cache = new Map<object, unknown>()): unknown {
+export function plainCopyOf(value: unknown, cache = new Map<object, unknown>()): unknown {
   if (isScalar(value) || isImmutable(value)) return value;
   if (typeof value !== 'object' || value === null)
     return typeof value === 'symbol' ? String(value) : OMITTED;
   if (cache.has(value) || processLists.has(value)) return cache.get(value) ?? OMITTED;
   cache.set(value, OMITTED);
-  const data = contentsOf(value, (child) => toPlainData(child, cache));
+  const data = contentsOf(value, (child) => plainCopyOf(child, cache));
   cache.set(value, data);
   return data;
 }

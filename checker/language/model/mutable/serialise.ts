@@ -10,7 +10,7 @@ import { isHiddenField } from '../../values/json.ts';
 import { sortedBy } from '../../values/sort-by-key.ts';
 import { asCopyOf, OMITTED } from './class-copies.ts';
 import type { ConstantRegistry } from './constants.ts';
-import { hexOf, processLists, toPlainData } from './plain-data.ts';
+import { hexOf, plainCopyOf, processLists } from './plain-data.ts';
 import type { KeyPath, ObjectSnapshot, Snapshot, Tagged } from './snapshot.ts';
 import {
   defineField,
@@ -57,7 +57,7 @@ export class Serialiser {
    * @param durable fields that a crash keeps. They come first, so that they never link to others.
    */
   record(root: object, durable: readonly string[] | 'everything' = []): Snapshot {
-    if (immutable.isImmutable(root) || itemsOf(root))
+    if (immutable.isImmutable(root) || builtInItemsOf(root))
       reject(`a ${this.#root} must be an object with fields. Wrap the collection: { items: … }.`);
     this.#visit(root, []);
     const names = Object.getOwnPropertyNames(root);
@@ -77,7 +77,7 @@ export class Serialiser {
     const snapshot = this.#field(root, name, [name]);
     if (this.#isPlainData) return void defineField(record, name, snapshot);
     record[snapshotField(name)] = [snapshot];
-    const value = toPlainData(Reflect.get(root, name), new Map([[root, OMITTED]]));
+    const value = plainCopyOf(Reflect.get(root, name), new Map([[root, OMITTED]]));
     if (!isHiddenField(name)) defineField(record, name, value);
   }
 
@@ -166,7 +166,7 @@ export class Serialiser {
     path: KeyPath,
   ): Partial<ObjectSnapshot> | undefined {
     const prototype: object | null = Object.getPrototypeOf(object);
-    const items = itemsOf(object)?.map((item, index) =>
+    const items = builtInItemsOf(object)?.map((item, index) =>
       this.serialise(item, [...path, 'items()', index]),
     );
     if (prototype && !inspectedPrototypes.has(prototype))
@@ -201,7 +201,7 @@ export class Serialiser {
 }
 
 /** The contents of a built-in object that are in no field; undefined for any other object. */
-export function itemsOf(object: object): readonly unknown[] | undefined {
+export function builtInItemsOf(object: object): readonly unknown[] | undefined {
   if (Array.isArray(object)) return [object.length];
   if (object instanceof Map) return [...Map.prototype.entries.call(object)].flat();
   if (object instanceof Set) return [...Set.prototype.values.call(object)];

@@ -4,7 +4,7 @@ import type { JSX } from 'preact';
 import { addCount, groupBy } from '../../../language/collections.ts';
 import { type Json, stringifyJson } from '../../../language/values/canonical.ts';
 import { formatJson } from '../../../language/values/format.ts';
-import { decodeJson, isList, isObject } from '../../../language/values/json.ts';
+import { decodeJson, isJsonObject, isList } from '../../../language/values/json.ts';
 import type { StateJson } from '../../../search/semantics/transition.ts';
 import { formatMessage } from '../../../search/semantics/transition-text.ts';
 import { messagesIn } from '../../../search/trace/message-lifetimes.ts';
@@ -154,16 +154,18 @@ function fieldsOfProcess(json: Json | undefined): Fields {
 
 /** The faults that have happened, and the partition. */
 function faultsOf({ faults, partition }: StateJson): Fields {
-  const counts = isObject(faults) ? Object.entries(faults).filter(([, count]) => count !== 0) : [];
+  const counts = isJsonObject(faults)
+    ? Object.entries(faults).filter(([, count]) => count !== 0)
+    : [];
   return new Map([
     ...counts.map(([fault, count]) => [fault, String(count)] as const),
-    ...(isObject(partition) ? [['partition', formatJson(partition)] as const] : []),
+    ...(isJsonObject(partition) ? [['partition', formatJson(partition)] as const] : []),
   ]);
 }
 
 /** The connections as each of their ends sees them. */
 function endsOf({ connectionEnds = [] }: StateJson): Fields {
-  const ends = isList(connectionEnds) ? connectionEnds.filter(isObject) : [];
+  const ends = isList(connectionEnds) ? connectionEnds.filter(isJsonObject) : [];
   return new Map(
     ends.map(({ from, to, isOpen, isStale, isClosed, superseded }) => {
       const status = isOpen && !isStale ? 'open' : isClosed ? 'closed' : 'ended';

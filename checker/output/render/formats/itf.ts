@@ -1,11 +1,11 @@
 import { fromKeys } from '../../../language/collections.ts';
 import type { Json } from '../../../language/values/canonical.ts';
-import { decodeJson, isObject, type JsonObject } from '../../../language/values/json.ts';
+import { decodeJson, isJsonObject, type JsonObject } from '../../../language/values/json.ts';
 import { actionOf } from '../../../search/semantics/transition-text.ts';
 import { type MessageLifetime, messageLifetimes } from '../../../search/trace/message-lifetimes.ts';
 import { describeEnding } from '../../../search/trace/phrases.ts';
 import type { Trace, TraceStep } from '../../../search/trace/trace.ts';
-import { headline, verdictLine } from '../heading.ts';
+import { traceHeadline, verdictLine } from '../heading.ts';
 import { prettyJson } from '../pretty-json.ts';
 
 /**
@@ -22,7 +22,7 @@ export function traceToItf(trace: Trace): string {
     '#meta': {
       format: 'ITF',
       'format-description': 'https://apalache-mc.org/docs/adr/015adr-trace.html',
-      source: headline(trace),
+      source: traceHeadline(trace),
       status: trace.property.shows, // The kind of trace: violation, witness or pruned.
       description: [verdictLine(trace), trace.property.reason, describeEnding(trace) ?? []]
         .flat()
@@ -96,8 +96,10 @@ export function toItfValue(json: Json): Json {
   const decoded = decodeJson(json);
   switch (decoded.kind) {
     case 'scalar':
-      if (isObject(json) && '#bigint' in json) return json;
-      return isObject(json) && '#id' in json ? decoded.text : { '#unserializable': decoded.text };
+      if (isJsonObject(json) && '#bigint' in json) return json;
+      return isJsonObject(json) && '#id' in json
+        ? decoded.text
+        : { '#unserializable': decoded.text };
     case 'list':
       return decoded.items.map(toItfValue);
     case 'set':

@@ -8,7 +8,7 @@ import type { Trace } from '../../../search/trace/trace.ts';
 import { type DisplayStep, displayStepsOf, lanesOf } from '../../display/display-steps.ts';
 import { briefLinesOf } from '../../display/step-lines.ts';
 import { storyOf } from '../adversary-story.ts';
-import { headline, verdictLine } from '../heading.ts';
+import { traceHeadline, verdictLine } from '../heading.ts';
 import { withKeyedRows } from '../statements/rows.ts';
 import { timeSuffix } from '../step-text.ts';
 
@@ -36,7 +36,7 @@ export function traceToMermaid(original: Trace): string {
   return [
     'sequenceDiagram',
     ...lanes.map((name, lane) => `  participant p${lane} as ${escapeText(name)}`),
-    note(allLanes, [headline(trace)]),
+    note(allLanes, [traceHeadline(trace)]),
     ...describeInitialState(trace).map(({ process, text }) =>
       note(participant(process), [`begins with ${text}`]),
     ),

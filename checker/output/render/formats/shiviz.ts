@@ -1,6 +1,6 @@
 import { mergeWith } from 'immutable';
 import { escapeInvisible } from '../../../language/values/escape.ts';
-import { describeEvent } from '../../../search/semantics/transition-text.ts';
+import { describeTransitionEvent } from '../../../search/semantics/transition-text.ts';
 import type { Trace } from '../../../search/trace/trace.ts';
 import { type DisplayStep, displayStepsOf } from '../../display/display-steps.ts';
 import { briefLinesOf } from '../../display/step-lines.ts';
@@ -50,6 +50,6 @@ function eventLine(step: DisplayStep): string {
     .map(({ text }) => text)
     .join(', ');
   return escapeInvisible(
-    `${number}. ${describeEvent(transition)}${effects === '' ? '' : `: ${effects}`}`,
+    `${number}. ${describeTransitionEvent(transition)}${effects === '' ? '' : `: ${effects}`}`,
   );
 }

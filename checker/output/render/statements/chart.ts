@@ -4,7 +4,7 @@ import type { Trace } from '../../../search/trace/trace.ts';
 import { CHANGE, SHARED, SMALL, TITLE, WRONG_RESULT } from '../chart-style.ts';
 import { boxAt, INSET, outerHeight, PADDING } from '../diagram.ts';
 import type { Drawing } from '../sequence-diagram.ts';
-import { heightOf, paragraph, widthOfAll } from '../text.ts';
+import { heightOf, widthOfAll, wrapText } from '../text.ts';
 import { foldStatements } from './folding.ts';
 
 /** The widths of the statements, of all indentations together, and of the changes. The sum fits a laptop's screen. */
@@ -24,12 +24,12 @@ export function drawStatements(trace: Trace, start: number): Drawing {
   const rows = entries.map(({ number, task, text, changes, note }) => {
     const font = number === undefined ? SMALL : { ...TITLE, bold: note !== undefined };
     const title = `${number === undefined ? '' : `${number}. `}${task && `${task}: `}${text}`;
-    const notes = note ? [paragraph(note, { ...WRONG_RESULT, bold: false }, STATEMENT)] : [];
+    const notes = note ? [wrapText(note, { ...WRONG_RESULT, bold: false }, STATEMENT)] : [];
     return {
       lane: tasks.indexOf(task),
       thickness: number === undefined ? undefined : note ? 2 : 0.5,
-      text: [paragraph(title, font, STATEMENT), ...notes],
-      changes: changes.map((line) => paragraph(line, CHANGE, CHANGES)),
+      text: [wrapText(title, font, STATEMENT), ...notes],
+      changes: changes.map((line) => wrapText(line, CHANGE, CHANGES)),
     };
   });
   const width = widthOfAll(rows.flatMap(({ text }) => text)) + 2 * PADDING;

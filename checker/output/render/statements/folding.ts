@@ -5,7 +5,7 @@
 
 import { formatLocation } from '../../../language/findings/source-location.ts';
 import { formatAbbreviated } from '../../../language/values/abbreviate.ts';
-import { describeEvent } from '../../../search/semantics/transition-text.ts';
+import { describeTransitionEvent } from '../../../search/semantics/transition-text.ts';
 import type { Trace, TraceStep } from '../../../search/trace/trace.ts';
 import { clip } from '../../report/layout.ts';
 import { limitChanges, rowChanges, tableOf, withKeyedRows } from './rows.ts';
@@ -41,7 +41,7 @@ export function foldStatements(trace: Trace, isWhole = false): readonly Statemen
     const changes = rowChanges(state, changed, tasks);
     state = { ...state, ...changed };
     const note = mark && source ? `${mark} (${formatLocation(source)})` : mark;
-    const [task, text] = [taskOf(step), describeEvent(transition)];
+    const [task, text] = [taskOf(step), describeTransitionEvent(transition)];
     const last = groups.at(-1)?.[0];
     if (!isFolded || note || last?.note || last?.task !== task) groups.push([]);
     groups.at(-1)?.push({ number: index + 1, task, text, changes, note, step });

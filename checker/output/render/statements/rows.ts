@@ -7,7 +7,7 @@ import { mapValues } from '../../../language/collections.ts';
 import { areEqualJson } from '../../../language/values/canonical.ts';
 import { describeChanges } from '../../../language/values/describe-changes.ts';
 import { formatJson } from '../../../language/values/format.ts';
-import { decodeJson, isObject, type Json } from '../../../language/values/json.ts';
+import { decodeJson, isJsonObject, type Json } from '../../../language/values/json.ts';
 import type { StateJson } from '../../../search/semantics/transition.ts';
 import type { Trace } from '../../../search/trace/trace.ts';
 import { clip } from '../../report/layout.ts';
@@ -29,7 +29,7 @@ export function keyedRows(state: StateJson, primaryKeys: PrimaryKeys): StateJson
     ]);
   };
   const keyed = (server: string, json: Json) =>
-    isObject(json)
+    isJsonObject(json)
       ? Object.fromEntries(Object.entries(json).flatMap((entry) => tableFields(server, entry)))
       : json;
   return mapValues(state, (json, name) => keyed(name, json));

@@ -13,7 +13,7 @@ import { HIDDEN_FIELD } from '../../../language/values/json.ts';
 import { uniqueBy } from '../../../language/values/sort-by-key.ts';
 import { ownFieldCount } from '../../../language/values/value.ts';
 import type { DiagnosticEvidence } from '../../engine/evidence.ts';
-import { FieldReads, fieldsOf, type MissingRead } from '../../purity/field-reads.ts';
+import { FieldReads, fieldNamesOf, type MissingRead } from '../../purity/field-reads.ts';
 import { callFunctions } from '../../semantics/call-functions.ts';
 import type { FinishedSearch, SearchObserver } from '../detector.ts';
 import { misspeltWriteFinding } from './misspelt-writes.ts';
@@ -48,7 +48,7 @@ function evidenceFrom({ missing, found }: FieldReads, search: FinishedSearch): D
   for (const read of missing) {
     const { field, ownerKind: of, subject } = read;
     if (field.misuse || findings.has(subject)) continue;
-    const intended = intendedName(field.name, fieldsOf(field.owner));
+    const intended = intendedName(field.name, fieldNamesOf(field.owner));
     // Any other field may be an optional one, whose absence is exactly what a property asserts.
     const hasFixedFields = of === 'state' || !mayHaveAnyField(field.owner) || isCopy(field.owner);
     const isSuspect =
@@ -78,7 +78,7 @@ function evidenceFrom({ missing, found }: FieldReads, search: FinishedSearch): D
 
 /** Whether an object is plain or made by `value`, so that its type may have optional fields. */
 const mayHaveAnyField = (owner: object): boolean =>
-  isPlain(owner) || (isRecord(owner) && ownFieldCount(owner) === fieldsOf(owner).length);
+  isPlain(owner) || (isRecord(owner) && ownFieldCount(owner) === fieldNamesOf(owner).length);
 
 /** Whether an object is the data of an instance in async code, which names its class in the hidden field. */
 const isCopy = (owner: object): boolean => {

@@ -6,7 +6,7 @@ import { ProcessId } from '../../../language/values/process-id.ts';
 import { isRising } from '../../../language/values/rising.ts';
 
 /** The items, keys and fields of a value. A leaf has none. */
-export function childrenOf(value: unknown): readonly unknown[] {
+export function childValuesOf(value: unknown): readonly unknown[] {
   const children: unknown[] = [];
   if (isObject(value) && !(value instanceof ProcessId || isRising(value)))
     mapChildren(value, (child) => {
@@ -21,7 +21,7 @@ export function* withOneLeafReplaced(
   value: unknown,
   replacementsOf: (leaf: unknown) => readonly unknown[],
 ): Generator<unknown, void, void> {
-  const children = childrenOf(value);
+  const children = childValuesOf(value);
   if (children.length === 0) yield* replacementsOf(value);
   for (const [index, original] of children.entries())
     for (const changed of withOneLeafReplaced(original, replacementsOf)) {

@@ -19,7 +19,7 @@ import { toStateValue } from '../../../language/values/state-value.ts';
 import { asWrapperOf } from '../../../language/values/wrappers.ts';
 import { checkDeadline } from '../../limits/deadline.ts';
 import type { FinishedSearch, SearchObserver } from '../detector.ts';
-import { childrenOf, withOneLeafReplaced } from './leaves.ts';
+import { childValuesOf, withOneLeafReplaced } from './leaves.ts';
 
 const UNDEFINED_KEY = canonicalKey(undefined);
 
@@ -109,7 +109,7 @@ class UndefinedResponses implements SearchObserver {
 function keyWithoutIds(value: unknown): string {
   if (value instanceof ProcessId || isRising(value)) return 'id';
   if (isPlain(value)) return canonicalKey(mapValues(value, keyWithoutIds));
-  const children = childrenOf(value).map(keyWithoutIds);
+  const children = childValuesOf(value).map(keyWithoutIds);
   return children.length === 0
     ? canonicalKey(value)
     : `[${isCollection(value) ? children.sort() : children}]`;

@@ -13,7 +13,7 @@ import { imagesBySlot, requireWholeScalarsets, slotsOf } from '../reduction/keye
 import { permutedInterner } from '../reduction/symmetry/permuted-interner.ts';
 import { permutedKeys } from '../reduction/symmetry/permuted-keys.ts';
 import { rename } from '../reduction/symmetry/rename.ts';
-import { permutationsOf, Symmetry } from '../reduction/symmetry/symmetry.ts';
+import { idPermutationsOf, Symmetry } from '../reduction/symmetry/symmetry.ts';
 import type { SymmetryCheck, TransformedStates } from '../reduction/symmetry-check.ts';
 import type { Slots } from '../slots/slots.ts';
 import { checkedAction } from './checked-action.ts';
@@ -25,7 +25,7 @@ export function systemSymmetry(
   slots: Slots,
 ): Symmetry | undefined {
   const { fields, count } = slots;
-  const permutations = permutationsOf(symmetricValues);
+  const permutations = idPermutationsOf(symmetricValues);
   if (permutations === undefined) return undefined;
   requireWholeScalarsets(name, fields, permutations.domain);
   return new Symmetry(permutations, {

@@ -1,7 +1,7 @@
 /** Finds the steps in which a replaced rule matters, by running each step again with the correct rule. */
 
 import { ignoringErrors } from '../../../language/errors.ts';
-import { isCorrected, type OverriddenCall } from '../../../language/model/rules.ts';
+import { type OverriddenCall, restoresOriginal } from '../../../language/model/rules.ts';
 import { jsonOfAnything, stringifyJson } from '../../../language/values/canonical.ts';
 import type { Successor } from '../../semantics/transition-system.ts';
 import { transitionKey } from '../../semantics/transition-text.ts';
@@ -20,7 +20,7 @@ const keyOf = ({ rule, input }: OverriddenCall): string =>
  */
 export function decisiveCalls(calls: readonly OverriddenCall[], isSame: () => boolean) {
   const matters = (isChosen: (call: OverriddenCall) => boolean) =>
-    !ignoringErrors(() => isCorrected.with(isChosen, isSame));
+    !ignoringErrors(() => restoresOriginal.with(isChosen, isSame));
   if (calls.length === 0 || !matters(() => true)) return [];
   const keys = [...new Set(calls.map(keyOf))];
   if (keys.length === 1 || keys.length > MAX_CALLS) return calls;

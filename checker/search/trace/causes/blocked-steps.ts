@@ -11,7 +11,7 @@ import type { Probe } from '../../../loading/user-code.mjs';
 import { obstaclesOf } from '../../probes/conditions.ts';
 import { probesOfModules, probesReachedBy } from '../../probes/instrumentation.ts';
 import { FairTerms } from '../../semantics/fairness-class.ts';
-import { collectCalls, type ModelCall } from '../../semantics/model-calls.ts';
+import { collectModelCalls, type ModelCall } from '../../semantics/model-calls.ts';
 import { formatReads } from '../../semantics/read-tracker.ts';
 import { actionOf, laneOf, transitionKey } from '../../semantics/transition-text.ts';
 import { changingSuccessors } from '../check-fairness.ts';
@@ -63,7 +63,7 @@ export function describeBlockedSteps(
 function attemptsIn(execution: ModelExecution, loop: number) {
   const inCycle = new Set(execution.steps.slice(loop).map(keyOf));
   return statesOf(execution).flatMap((state, index) => {
-    const [successors, calls] = collectCalls(() => changingSuccessors(execution, state));
+    const [successors, calls] = collectModelCalls(() => changingSuccessors(execution, state));
     const [next, view] = [execution.steps[index], execution.system.view(state)];
     const [taken, effect] = [next && keyOf(next), next?.step ?? next?.writes ?? next?.sent?.[0]];
     return calls.flatMap((call) => {

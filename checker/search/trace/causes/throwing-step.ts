@@ -2,7 +2,7 @@
 
 import { ignoringErrors } from '../../../language/errors.ts';
 import { collectOverriddenCalls } from '../../../language/model/rules.ts';
-import { collectCalls } from '../../semantics/model-calls.ts';
+import { collectModelCalls } from '../../semantics/model-calls.ts';
 import { messageTransition } from '../../semantics/process-transitions.ts';
 import type { Successor } from '../../semantics/transition-system.ts';
 import { transitionKey } from '../../semantics/transition-text.ts';
@@ -13,7 +13,7 @@ import type { Trace } from '../trace.ts';
 export function findThrowingStep(execution: ModelExecution): Successor | undefined {
   const { system } = execution;
   const state = lastStateOf(execution);
-  const [, calls] = collectCalls(() => ignoringErrors(() => system.successors(state)));
+  const [, calls] = collectModelCalls(() => ignoringErrors(() => system.successors(state)));
   const call = calls.at(-1);
   if (call === undefined) return undefined;
   const [returned, overriddenCalls] = collectOverriddenCalls(() =>

@@ -3,7 +3,7 @@
 import {
   decodeJson,
   formatJson,
-  isObject,
+  isJsonObject,
   type Json,
 } from '../../../../checker/language/values/json.ts';
 
@@ -21,7 +21,7 @@ const textual = (text: string): Editable => ({ kind: 'text', text, isOrdered: fa
 export function editable(json: Json): Editable {
   const [shape, text] = [decodeJson(json), formatJson(json)];
   if (shape.kind === 'scalar') return textual(text);
-  const tags = isObject(json) ? json : {};
+  const tags = isJsonObject(json) ? json : {};
   const isOrdered = shape.kind === 'list' || '#ordered-set' in tags || '#ordered-map' in tags;
   const entries: (readonly [string, Json])[] =
     shape.kind === 'record'

@@ -1,12 +1,12 @@
 import fc from 'fast-check';
 import { expect, test } from 'vitest';
 import { CHANGE } from '../../../../checker/output/render/chart-style.ts';
-import { paragraph, widthOf } from '../../../../checker/output/render/text.ts';
+import { textWidth, wrapText } from '../../../../checker/output/render/text.ts';
 
 const style = { size: 10, colour: '#000000' };
 
 test('breaks between words, and indents later lines', () => {
-  expect(paragraph('one two three four', style, 64).lines).toEqual([
+  expect(wrapText('one two three four', style, 64).lines).toEqual([
     'one two',
     '\u00a0\u00a0three four',
   ]);
@@ -15,22 +15,24 @@ test('breaks between words, and indents later lines', () => {
 test('no line is too wide, and no text is lost', () => {
   fc.assert(
     fc.property(fc.array(fc.stringMatching(/^[a-zA-Z→]{1,30}$/), { maxLength: 6 }), (words) => {
-      const { lines } = paragraph(words.join(' '), style, 120);
-      for (const line of lines) expect(widthOf(line, style)).toBeLessThanOrEqual(120);
+      const { lines } = wrapText(words.join(' '), style, 120);
+      for (const line of lines) expect(textWidth(line, style)).toBeLessThanOrEqual(120);
       if (!lines.includes('…')) expect(lines.join('').replaceAll(/\s/g, '')).toBe(words.join(''));
     }),
   );
 });
 
 test('bold text is wider', () => {
-  expect(widthOf('receives', { ...style, bold: true })).toBeGreaterThan(widthOf('receives', style));
+  expect(textWidth('receives', { ...style, bold: true })).toBeGreaterThan(
+    textWidth('receives', style),
+  );
 });
 
 test('characters that SVG cannot contain become escapes', () => {
-  expect(paragraph('a\nb\u0000c\ud800d', style, 200).lines).toEqual(['a\\nb\\u0000c\\ud800d']);
+  expect(wrapText('a\nb\u0000c\ud800d', style, 200).lines).toEqual(['a\\nb\\u0000c\\ud800d']);
 });
 
 test('a line breaks between fields', () => {
-  const { lines } = paragraph('matchIndex + {server-2: 0, server-3: 0}', CHANGE, 190);
+  const { lines } = wrapText('matchIndex + {server-2: 0, server-3: 0}', CHANGE, 190);
   expect(lines.map((line) => line.trim())).toEqual(['matchIndex + {server-2: 0,', 'server-3: 0}']);
 });

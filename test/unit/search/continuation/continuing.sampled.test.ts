@@ -22,7 +22,7 @@ import type { CheckResult, SearchOptions } from '../../../../checker/search/engi
 import {
   initialExecutions,
   lastStateOf,
-  pathOf,
+  searchPathOf,
   withStep,
 } from '../../../../checker/search/trace/execution.ts';
 import type { SearchPath } from '../../../../checker/search/trace/trace.ts';
@@ -51,7 +51,7 @@ function firstSteps(configuration: Configuration, length: number): SearchPath {
   let run = initialExecutions(configuration)[0]!;
   while (run.steps.length < length)
     run = withStep(run, run.system.successors(lastStateOf(run))[0]!);
-  return pathOf(run);
+  return searchPathOf(run);
 }
 
 /** Checks one property of the road from position 2. */

@@ -6,7 +6,7 @@ import {
   traceOf,
   traceOfExecution,
 } from '../../../../checker/search/trace/build-trace.ts';
-import { pathOf } from '../../../../checker/search/trace/execution.ts';
+import { searchPathOf } from '../../../../checker/search/trace/execution.ts';
 import type { SearchPath } from '../../../../checker/search/trace/trace.ts';
 import { gossipSpec } from './gossip.ts';
 import { lockSpec } from './lock-server.ts';
@@ -15,7 +15,7 @@ import { along, walk } from './walk.ts';
 
 const finding = { name: 'somebody is inside', kind: 'reachable', reason: 'x' } as const;
 
-const pathAlong = (...way: Parameters<typeof along>): SearchPath => pathOf(along(...way));
+const pathAlong = (...way: Parameters<typeof along>): SearchPath => searchPathOf(along(...way));
 
 const ask: Transition = { kind: 'act', process: 'client-1', action: 'ask' };
 const acquire = { process: 'server', from: 'client-1', message: { kind: 'acquire' } } as const;
@@ -90,7 +90,7 @@ test('if equal forms hide the order of a channel, later steps determine it', () 
 test('a path is followed by the execution that it came from', () => {
   const configuration = configure(gossipSpec, { set: { nodes: 3 } });
   const run = walk(configuration, [9, 4, 7, 1, 8, 3, 12, 5, 5, 16, 2]);
-  const [followed] = replayPath(configuration, pathOf(run));
+  const [followed] = replayPath(configuration, searchPathOf(run));
   expect(followed && traceOfExecution(configuration, followed, finding)).toEqual(
     traceOfExecution(configuration, run, finding),
   );

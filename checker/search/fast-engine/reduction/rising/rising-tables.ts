@@ -8,14 +8,14 @@ import {
 } from '../../../../language/values/renumbering.ts';
 
 /** The minimum of a family that does not occur. It exceeds every real number. */
-export const ABSENT = 2 ** 53;
+export const NO_MINIMUM = 2 ** 53;
 
 /** The different numbers of one family in a value. */
 export interface NumberSet {
   readonly id: number;
   /** In ascending order. */
   readonly numbers: readonly number[];
-  /** ABSENT for the empty set. */
+  /** NO_MINIMUM for the empty set. */
   readonly min: number;
   /** -1 for the empty set. */
   readonly max: number;
@@ -52,7 +52,7 @@ export class RisingTables {
     return getOrCreate(this.#sets, numbers.join(), () => ({
       id: this.#unions.push([]) - 1,
       numbers,
-      min: numbers[0] ?? ABSENT,
+      min: numbers[0] ?? NO_MINIMUM,
       max: numbers.at(-1) ?? -1,
     }));
   }

@@ -1,6 +1,6 @@
 import { List, Range, Set } from 'immutable';
 import { expect, test } from 'vitest';
-import { digestOf } from '../../../../../checker/commands/result-files/guarantees/digest.ts';
+import { digestOfDefinition } from '../../../../../checker/commands/result-files/guarantees/digest.ts';
 import { guaranteesOf } from '../../../../../checker/commands/result-files/guarantees/guarantees-of.ts';
 import {
   calls,
@@ -46,7 +46,7 @@ test.each<readonly [string, unknown, unknown]>([
   ['bound functions', (() => 1).bind(null), (() => 2).bind(null)],
   ['the order of operands', (a: number, b: number) => a < b, (a: number, b: number) => b < a],
 ])('%s differ', (_, one, other) => {
-  expect(digestOf(reading(one))).not.toBe(digestOf(reading(other)));
+  expect(digestOfDefinition(reading(one))).not.toBe(digestOfDefinition(reading(other)));
 });
 
 test.each<readonly [string, unknown, unknown]>([
@@ -55,7 +55,7 @@ test.each<readonly [string, unknown, unknown]>([
   ['the address of a database', 'postgres://localhost/one', 'postgres://localhost:5433/other'],
   ['the explanation of onePer', () => onePer([], String), () => onePer([], String, () => 'why')],
 ])('%s does not count', (_, one, other) => {
-  expect(digestOf(reading(one))).toBe(digestOf(reading(other)));
+  expect(digestOfDefinition(reading(one))).toBe(digestOfDefinition(reading(other)));
 });
 
 test('a consistency property counts by its order, its object and its clients', () => {

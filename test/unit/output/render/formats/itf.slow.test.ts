@@ -1,7 +1,11 @@
 import { describe, expect, test } from 'vitest';
 import type { Json } from '../../../../../checker/language/values/canonical.ts';
 import { formatJson } from '../../../../../checker/language/values/format.ts';
-import { isList, isObject, type JsonObject } from '../../../../../checker/language/values/json.ts';
+import {
+  isJsonObject,
+  isList,
+  type JsonObject,
+} from '../../../../../checker/language/values/json.ts';
 import { toItfValue, traceToItf } from '../../../../../checker/output/render/formats/itf.ts';
 import { committed, golden } from './committed.ts';
 
@@ -18,7 +22,7 @@ interface Itf {
 function read(expression: Json | undefined): Json {
   if (typeof expression === 'string' || typeof expression === 'boolean') return expression;
   if (expression !== undefined && isList(expression)) return expression.map(read);
-  if (!isObject(expression)) throw new Error(`no expression: ${expression}`);
+  if (!isJsonObject(expression)) throw new Error(`no expression: ${expression}`);
   const { '#bigint': number, '#set': members, '#map': entries, ...fields } = expression;
   if (typeof number === 'string') return Number(number);
   if (members !== undefined) return { '#set': read(members) };

@@ -13,7 +13,7 @@ import {
 import { configure } from '../../../../../checker/language/spec/configuration.ts';
 import { fastEngine } from '../../../../../checker/search/fast-engine/index.ts';
 import { RecentOrbits } from '../../../../../checker/search/fast-engine/reduction/symmetry/recent-orbits.ts';
-import { permutationsOf } from '../../../../../checker/search/fast-engine/reduction/symmetry/symmetry.ts';
+import { idPermutationsOf } from '../../../../../checker/search/fast-engine/reduction/symmetry/symmetry.ts';
 import { Slots } from '../../../../../checker/search/fast-engine/slots/slots.ts';
 
 type Edge = Set<ProcessId>;
@@ -27,7 +27,7 @@ function countOrbits(
   states: readonly { all: unknown }[],
 ) {
   const slots = new Slots('model', states.slice(0, 1), { whole: [], split: { all: 32 } });
-  const recent = new RecentOrbits(slots, permutationsOf(classes)!);
+  const recent = new RecentOrbits(slots, idPermutationsOf(classes)!);
   return states.filter((state, at) => {
     const vector = Int32Array.from(slots.vectorOf(state));
     // The fingerprint must not depend on the parent.
