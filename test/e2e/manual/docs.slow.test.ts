@@ -191,21 +191,37 @@ test.each(manual)('%s is named after its title', (path, text) => {
   expect(basename(path, '.md')).toBe(fileNameOf(text.split('\n', 1).join()));
 });
 
-test('the pages that the skill names exist', () => {
-  const named = pages.get('docs/skills/holds/SKILL.md')?.match(/(?<=`)[\w-]+\/[\w-]+\.md(?=`)/g);
-  expect(named?.filter((path) => !pages.has(`docs/${path}`))).toEqual([]);
+/** The ways in which a report, a source file or the skill names a page, and perhaps one of its sections. */
+const MENTIONS = [
+  /manualPage\(\s*'(?<page>.*?)',?\s*\)(?:\}#(?<anchor>[\w-]+))?/g,
+  /(?:"(?<title>[^"$]+)" in )?\bdocs\/(?<page>[\w/-]+)\.md(?:#(?<anchor>[\w-]+))?/g,
+];
+const MENTION_IN_SKILL = /(?:"(?<title>[^"]+)" in )?`(?<page>[\w-]+\/[\w-]+)\.md`/g;
+
+/** The pages and sections that a text names, but that the manual lacks. */
+const missingIn = (text: string, mention: RegExp): readonly string[] =>
+  [...text.matchAll(mention)].flatMap(({ groups: { page, title, anchor } = {} }) => {
+    const path = `docs/${page}.md`;
+    const content = pages.get(path);
+    if (content === undefined) return [path];
+    const section = title === undefined ? anchor : anchorsIn(`# ${title}`)[0];
+    return section === undefined || anchorsIn(content).includes(section)
+      ? []
+      : `${path}#${section}`;
+  });
+
+test('the pages and sections that the skill names exist', () => {
+  expect(missingIn(pages.get('docs/skills/holds/SKILL.md') ?? '', MENTION_IN_SKILL)).toEqual([]);
 });
 
-test('the pages that reports and sources name exist', () => {
-  const named = ['checker', 'models', 'specs']
+test('the pages and sections that reports and sources name exist', () => {
+  const missing = ['checker', 'models', 'specs', 'counterexamples']
     .flatMap(entriesIn)
     .filter((path) => /\.(ts|mjs|md)$/.test(path))
-    .flatMap((path) => [
-      ...readFileSync(path, 'utf8').matchAll(/manualPage\(\s*'(.*?)'|\bdocs\/([\w/-]+)\.md/g),
-    ])
-    .map(([, inReport, inText]) => `docs/${inReport ?? inText}.md`);
+    .map((path) => readFileSync(path, 'utf8'))
+    .flatMap((text) => MENTIONS.flatMap((mention) => missingIn(text, mention)));
   // The exception is a page of the user's own project.
-  expect([...new Set(named)].filter((path) => !pages.has(path))).toEqual(['docs/specs.md']);
+  expect([...new Set(missing)]).toEqual(['docs/specs.md']);
 });
 
 for (const [page, text] of referencePages) {

@@ -1,4 +1,4 @@
-// Snapshots, live fakes and a real server must agree, except as docs/reference/what-each-fault-leaves-out.md says.
+// Snapshots, live fakes and a real server must agree, except as docs/reference/faults.md says.
 import pg from 'pg';
 import { afterAll, beforeAll, describe, expect, test } from 'vitest';
 import { check } from '../../../checker/commands/library/check.ts';
