@@ -153,21 +153,29 @@ const CODE =
 
 /**
  * Follows a page like its reader: writes the files in `ts` blocks that begin with a path, applies the changes in `diff` blocks, saves
- * the log in a `jsonl` block, and collects the commands in `sh` blocks, in workflows and in the prose.
+ * the log in a `jsonl` block, and collects the commands in `sh` blocks, in workflows and in the prose. `git stash push` undoes
+ * the latest diff, until `git stash pop`.
  */
 export function follow(page: string, before: Files = new Map()): Followed {
   const files = new Map(before);
+  let beforeDiff: Files = before;
+  let isStashed = false;
   const commands = [...page.matchAll(CODE)].flatMap(([, language, code = '', output, inProse]) => {
     const [, path = EXAMPLES] = PATH.exec(code) ?? [];
     const known = files.get(path) ?? '';
     if (language === 'ts') files.set(path, path === EXAMPLES ? `${known}\n${code}` : code);
     if (language === 'jsonl') files.set(LOG, code);
-    if (language === 'diff') files.set(path, patched(known, code.replace(PATH, '')));
+    if (language === 'diff') {
+      beforeDiff = new Map(files);
+      files.set(path, patched(known, code.replace(PATH, '')));
+    }
     const lines = inProse ? [inProse.replace(/^check/, 'npx holds $&')] : linesOf(language, code);
     return lines.map((one): Command => {
       const [line = '', comment = ''] = one.split(/ +# /);
       const verdict = /(?:^|: )([A-Z]+)$/.exec(comment)?.[1];
-      return { line, files: new Map(files), verdict, output, isInProse: inProse !== undefined };
+      if (line.startsWith('git stash ')) isStashed = line !== 'git stash pop';
+      const current = isStashed ? beforeDiff : new Map(files);
+      return { line, files: current, verdict, output, isInProse: inProse !== undefined };
     });
   });
   return { files, commands };

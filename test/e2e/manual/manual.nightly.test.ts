@@ -34,6 +34,7 @@ const SET_UP = ['npm install', 'npm run init -- ../my-project'];
 const SKIPPED: readonly (readonly [RegExp, string])[] = [
   [/COMMAND|OPTIONS|…|^npx holds replay$|^npm run check --$/, 'it is only part of a command'],
   [/^(cd|export) /, 'it only changes the shell'],
+  [/^git stash /, '`follow` has already put the edit aside, or brought it back'],
   [/^npm (test|ci|run check -- --all)$/, '.ci/run runs it'],
   [/^npm run bench(?! -- --help)/, 'it measures for minutes, and may rewrite a page'],
   [
@@ -180,8 +181,10 @@ test.each(claims)(
   },
 );
 
-test('the report on Raft fits in 40 lines, from its title to the next prompt', async () => {
+test('the report on Raft has the lines that the README quotes, and fits in 40 lines', async () => {
   const { out } = await ran('npm run --silent check raft', clone);
+  const [, quoted = ''] = /^```text\n(.*?)\n```$/ms.exec(pages.get('README.md') ?? '') ?? [];
+  for (const part of quoted.split(/\n|…/)) expect(out).toContain(part);
   expect(out).toContain('figure 8');
   expect(out.trimStart().split('\n').length).toBeLessThanOrEqual(40);
 });
