@@ -8,7 +8,7 @@ import { describeValue } from '../errors.ts';
 import { lacksReturn } from '../validators.ts';
 import { isPlain } from '../values/canonical-key.ts';
 import { ProcessId } from '../values/process-id.ts';
-import { guess, watchedRun } from './watched-run.ts';
+import { guess, isWatched } from './watched-run.ts';
 
 /** Methods that people forget to call: `!votes.isEmpty` is always false. */
 export const MUST_BE_CALLED: ReadonlySet<string> = new Set(['isEmpty', 'first', 'last', 'count']);
@@ -48,7 +48,7 @@ export function findMisuse(
     return { what, remedy: 'Pass an id, or use some((one) => …).', intended: id };
   }
   // In a watched run, `plain-keys.ts` finds and corrects such a lookup.
-  if (!watchedRun.value && KEY_LOOKUPS.test(method) && (Array.isArray(first) || isPlain(first)))
+  if (!isWatched() && KEY_LOOKUPS.test(method) && (Array.isArray(first) || isPlain(first)))
     return {
       what: `${describeValue(first)} from a ${receiver.constructor.name}, which compares objects and arrays by identity`,
       remedy: `Write ${method}(value({ … })), or use a List instead of an array.`,

@@ -12,32 +12,10 @@ import { isRising } from '../values/rising.ts';
 import { PEEK, PROXY_TARGET } from '../values/state-value.ts';
 import { ownFieldCount } from '../values/value.ts';
 import type { AnyFunction } from '../values/wrappers.ts';
-import { findMisuse, type Misuse, MUST_BE_CALLED } from './misused-methods.ts';
-import { noteMistake, watchedRun } from './watched-run.ts';
+import { findMisuse, MUST_BE_CALLED } from './misused-methods.ts';
+import type { FieldListener, MissingField } from './unknown-field.ts';
+import { isWatched, noteMistake } from './watched-run.ts';
 import { type WatchedType, watchedTypeOf } from './watched-types.ts';
-
-/** An access to a field that an object lacks, or a misuse of one that it has. */
-export interface UnknownField {
-  readonly name: string;
-  /** The object that is accessed. */
-  readonly owner: object;
-  /** The running function whose caller makes the access. */
-  readonly callee: AnyFunction;
-  /** Whether the field is a method that must be called. Nearly all such reads are correct, and too frequent to capture a stack for each. */
-  readonly isMethod?: boolean;
-  /** Whether the function only asks if there is such a field: `'term' in state`. */
-  readonly isExistenceTest?: boolean;
-  /** Whether the function sets the field of a Record, which ignores it. */
-  readonly isWritten?: boolean;
-  /** Whether the private fields of the object are listed, as a deep comparison does. */
-  readonly isListing?: boolean;
-  /** If the field exists, describes how it was misused, or returns undefined. Call this after the function has returned. */
-  readonly misuse?: () => Misuse | undefined;
-}
-
-/** Is called for each unknown field that is read, and returns its value. For a misuse, it returns whether to correct it. */
-type Report = (field: UnknownField) => unknown;
-type ReadListener = (owner: object, name: string | symbol, member?: unknown) => void;
 
 /** Is told of each call of a method that returns an updated copy of a watched immutable value. */
 export const updateListener = new DynamicVariable<
@@ -46,41 +24,38 @@ export const updateListener = new DynamicVariable<
 
 /**
  * Returns a function that wraps the arguments of one call, and all their parts, in proxies.
- * @param onRead is called for the fields that exist
  * @param isDeep whether to also see the parts that methods such as `toString` read themselves, at the cost of copying each collection
  */
-export const createFieldWatcher = (report: Report, onRead?: ReadListener, isDeep = false) =>
-  new Watcher(report, onRead, isDeep).watch;
+export const createFieldWatcher = (listener: FieldListener, isDeep = false) =>
+  new Watcher(listener, isDeep).watch;
 
 /** An input whose writes a watched run notices, for a function that no detector wraps. */
 export const withWritesWatched = <Input>(input: Input): Input =>
-  watchedRun.value ? createFieldWatcher(() => {})(input) : input;
+  isWatched() ? createFieldWatcher({})(input) : input;
 
 /** Reports the reads of top-level fields that a plain object lacks. */
 export function watchOwnFields<Value extends object>(
   owner: Value,
-  report: (field: UnknownField) => void,
+  report: (field: MissingField) => void,
 ): Value {
   const get = (_: object, name: string | symbol): unknown => {
     if (name === PROXY_TARGET || name === PEEK) return owner;
-    if (isUnknown(owner, name)) report({ name, owner, callee: get });
+    if (isUnknown(owner, name)) report({ kind: 'read', name, owner, callee: get });
     return Reflect.get(owner, name);
   };
   return new Proxy<Value>(owner, { get });
 }
 
 class Watcher {
-  readonly report: Report;
-  readonly onRead: ReadListener | undefined;
+  readonly listener: FieldListener;
   readonly isDeep: boolean;
   /** By each watched object and by its proxy. Null for an object that the function has made itself, which is not watched. */
   readonly #handlers = new Map<unknown, Watched | null>();
   /** Whether a write to the input has been allowed to succeed. */
   hasWrites = false;
 
-  constructor(report: Report, onRead: ReadListener | undefined, isDeep: boolean) {
-    this.report = report;
-    this.onRead = onRead;
+  constructor(listener: FieldListener, isDeep: boolean) {
+    this.listener = listener;
     this.isDeep = isDeep;
   }
 
@@ -142,7 +117,7 @@ class Watched implements ProxyHandler<object> {
   get(_: object, name: string | symbol): unknown {
     const { value } = this;
     const watcher = this.#watcher;
-    if (name === PROXY_TARGET) watcher.onRead?.(value, name);
+    if (name === PROXY_TARGET) watcher.listener.onRead?.(value, name);
     if (name === PROXY_TARGET || name === PEEK) {
       const current = Object(watcher.unwatch(this.proxy));
       return current[name] ?? current;
@@ -151,7 +126,7 @@ class Watched implements ProxyHandler<object> {
       return watcher.watch(Reflect.get(this.#contents, name));
     const member: unknown = Reflect.get(value, name, this.#receiverOf(name));
     if (member === undefined && !(name in value)) return this.#readMissing(name);
-    watcher.onRead?.(value, name, member);
+    watcher.listener.onRead?.(value, name, member);
     if (typeof member === 'function')
       return name === 'constructor' ? member : this.#method(String(name), member);
     const isPrivate = typeof name === 'symbol' || (name[0] === '_' && this.#isImmutable);
@@ -168,7 +143,7 @@ class Watched implements ProxyHandler<object> {
 
   #readMissing(name: string | symbol): unknown {
     const { value: owner } = this;
-    const { report } = this.#watcher;
+    const { listener } = this.#watcher;
     // Lists may be compared as strings, as `sort` does.
     if (name === Symbol.toPrimitive && isUnordered(owner))
       return function convert(hint: string) {
@@ -177,18 +152,27 @@ class Watched implements ProxyHandler<object> {
           remedy: 'Use its size instead.',
         });
         const isCorrected =
-          hint === 'number' && report({ name: hint, owner, misuse, callee: convert });
+          hint === 'number' &&
+          listener.onSuspect?.({
+            kind: 'wrong operand',
+            name: hint,
+            owner,
+            misuse,
+            callee: convert,
+          });
         return isCorrected ? owner.count() : String(owner);
       };
     if (!isUnknown(owner, name)) return undefined;
-    return this.#watcher.watch(report({ name, owner, callee: this.get }));
+    return this.#watcher.watch(
+      listener.onMissing?.({ kind: 'read', name, owner, callee: this.get }),
+    );
   }
 
   // biome-ignore lint/complexity/noBannedTypes: this is what `typeof` narrows to
   #method(name: string, method: Function): unknown {
     const { value: owner } = this;
     const watcher = this.#watcher;
-    const { report, watch } = watcher;
+    const { listener, watch } = watcher;
     let isCalled = false;
     const call = (...args: readonly unknown[]): unknown => {
       isCalled = true;
@@ -205,20 +189,32 @@ class Watched implements ProxyHandler<object> {
     if (!MUST_BE_CALLED.has(name) || this.#type.kind === 'record') return call;
     const misuse = () =>
       isCalled ? undefined : { what: `${name} without calling it`, remedy: `Write ${name}().` };
-    return report({ name, owner, misuse, isMethod: true, callee: this.get }) ? call() : call;
+    return listener.onSuspect?.({ kind: 'method read', name, owner, misuse, callee: this.get })
+      ? call()
+      : call;
   }
 
   /** @returns the intended first argument, if the call is a misuse that must be corrected */
   #checkCall(method: string, first: unknown, callee: AnyFunction): unknown {
     const { value: owner } = this;
-    const { report } = this.#watcher;
+    const { listener } = this.#watcher;
     if (this.#type.kind === 'record' && isRecord(owner)) {
       for (const name of fieldsSetBy(method, first))
-        if (!owner.has(name)) report({ name, owner, isWritten: true, callee });
+        if (!owner.has(name)) listener.onMissing?.({ kind: 'write', name, owner, callee });
       return undefined;
     }
     const found = findMisuse(owner, method, this.#watcher.unwatch(first));
-    return found && report({ name: method, owner, misuse: () => found, callee }) && found.intended;
+    return (
+      found &&
+      listener.onSuspect?.({
+        kind: 'wrong operand',
+        name: method,
+        owner,
+        misuse: () => found,
+        callee,
+      }) &&
+      found.intended
+    );
   }
 
   /** The argument that the value's own method gets. A callback gets watched items in turn. */
@@ -238,7 +234,7 @@ class Watched implements ProxyHandler<object> {
     const { value: owner } = this;
     if (name in owner) return true;
     if (isUnknown(owner, name))
-      this.#watcher.report({ name, owner, isExistenceTest: true, callee: this.has });
+      this.#watcher.listener.onMissing?.({ kind: 'existence test', name, owner, callee: this.has });
     return false;
   }
 
@@ -253,11 +249,11 @@ class Watched implements ProxyHandler<object> {
               what: `the internal fields of a ${owner.constructor.name} of Immutable.js: Object.values, Object.keys, Object.entries, for…in and { ...it } do not give its contents`,
               remedy: 'Use its own methods, such as valueSeq(), keySeq() or toObject().',
             };
-      const isCorrected = this.#watcher.report({
+      const isCorrected = this.#watcher.listener.onSuspect?.({
+        kind: 'listing',
         name: 'ownKeys',
         owner,
         misuse,
-        isListing: true,
         callee: this.ownKeys,
       });
       this.#contents = isCorrected && isCollection(owner) ? owner.toObject() : undefined;

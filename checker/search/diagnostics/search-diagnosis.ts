@@ -2,7 +2,7 @@ import { Asymmetry, InvalidValue, NotPure, NotShiftInvariant } from '../../langu
 import { lazy } from '../../language/lazy.ts';
 import type { ModelInstance } from '../../language/model/instance.ts';
 import { type Wrap, wrapModelFunctions } from '../../language/model/transform.ts';
-import { watchedRun } from '../../language/purity/watched-run.ts';
+import { isWatched } from '../../language/purity/watched-run.ts';
 import type { Configuration } from '../../language/spec/configuration.ts';
 import { type AnyFunction, asWrapperOf } from '../../language/values/wrappers.ts';
 import type { Exploration } from '../engine/engine.ts';
@@ -104,7 +104,7 @@ export class SearchDiagnosis {
 
 /** A function that calls `watched` in the watched run of a purity test, and `usual` at other times. */
 const ifWatched = <Fn extends AnyFunction>(watched: Fn, usual: Fn): Fn =>
-  asWrapperOf(usual, (...args) => (watchedRun.value ? watched(...args) : usual(...args)));
+  asWrapperOf(usual, (...args) => (isWatched() ? watched(...args) : usual(...args)));
 
 function withWatchedRuns(original: Configuration, observers: readonly SearchObserver[]) {
   const hooks = observers.flatMap(({ wrapWatchedRuns }) => wrapWatchedRuns ?? []);

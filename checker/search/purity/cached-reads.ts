@@ -50,12 +50,13 @@ function callAndRecordReads(
   );
   let isRunning = true;
   const watch = createFieldWatcher(
-    () => {},
-    (owner, name) => {
-      // Any other object was created by the function itself.
-      if (!isRunning || !(isMarkedFrozen(owner) || inputs.has(owner))) return;
-      const field = fieldRead(owner, name);
-      if (field !== undefined) getOrCreate(reads, owner, () => new Set()).add(field);
+    {
+      onRead(owner, name) {
+        // Any other object was created by the function itself.
+        if (!isRunning || !(isMarkedFrozen(owner) || inputs.has(owner))) return;
+        const field = fieldRead(owner, name);
+        if (field !== undefined) getOrCreate(reads, owner, () => new Set()).add(field);
+      },
     },
     true,
   );

@@ -5,7 +5,7 @@ import { ModelError } from '../../../language/errors.ts';
 import { type Finding, findingKey } from '../../../language/findings/finding.ts';
 import { formatLocation } from '../../../language/findings/source-location.ts';
 import { formatMisuse } from '../../../language/purity/misused-methods.ts';
-import type { UnknownField } from '../../../language/purity/watch-fields.ts';
+import { misuseOf, type UnknownField } from '../../../language/purity/unknown-field.ts';
 import type { Configuration } from '../../../language/spec/configuration.ts';
 import { intendedName } from '../../../language/suggestions.ts';
 import { fieldInKey, isPlain } from '../../../language/values/canonical-key.ts';
@@ -47,14 +47,17 @@ function evidenceFrom({ missing, found }: FieldReads, search: FinishedSearch): D
   const existing = new Set(found);
   for (const read of missing) {
     const { field, ownerKind: of, subject } = read;
-    if (field.misuse || findings.has(subject)) continue;
+    if ('misuse' in field || findings.has(subject)) continue;
     const intended = intendedName(field.name, fieldNamesOf(field.owner));
     // Any other field may be an optional one, whose absence is exactly what a property asserts.
     const hasFixedFields = of === 'state' || !mayHaveAnyField(field.owner) || isCopy(field.owner);
-    const isSuspect =
-      intended !== undefined || (hasFixedFields && !field.isExistenceTest && !field.isWritten);
+    const isSuspect = intended !== undefined || (hasFixedFields && field.kind === 'read');
     if (!isSuspect || !read.isByUser()) continue;
-    if (of !== 'state' && !field.isWritten && existsInSimilarValue(field, search.hasKeyContaining))
+    if (
+      of !== 'state' &&
+      field.kind !== 'write' &&
+      existsInSimilarValue(field, search.hasKeyContaining)
+    )
       existing.add(subject);
     else findings.set(subject, unknownFieldFinding(read, subject, intended));
   }
@@ -96,7 +99,7 @@ function existsInSimilarValue({ name, owner: of }: UnknownField, hasKeyWith: Key
 function rejectImpossibleRead(spec: string, read: MissingRead): void {
   // A purity test has rejected the read if it changes a result. Otherwise it gets a warning.
   if (read.isFromTest) return;
-  const misuse = read.field.misuse?.();
+  const misuse = misuseOf(read.field);
   const error = misuse ? formatMisuse(misuse) : read.confusion && `reads ${read.confusion}`;
   if (error === undefined || !read.isByUser()) return;
   const location = read.locate();
@@ -112,9 +115,9 @@ function unknownFieldFinding(
   subject: string,
   intended: string | undefined,
 ): Finding {
-  const { name, owner: of, isWritten } = read.field;
+  const { name, owner: of, kind } = read.field;
   const location = read.locate();
-  if (isWritten) return misspeltWriteFinding(read.name, name, intended, location);
+  if (kind === 'write') return misspeltWriteFinding(read.name, name, intended, location);
   const type = mayHaveAnyField(of) ? 'value' : isRecord(of) ? 'Record' : 'array or collection';
   const advice = isCopy(of)
     ? "If it is a getter, the copy of a task's result lacks it, so read the fields or return plain data."
@@ -133,7 +136,7 @@ function unknownFieldFinding(
 }
 
 function misuseFindings(read: MissingRead): readonly Finding[] {
-  const misuse = read.field.misuse?.();
+  const misuse = misuseOf(read.field);
   if (misuse === undefined || !read.isByUser()) return [];
   return [
     {

@@ -1,5 +1,5 @@
 import { wrapProperty } from '../../../language/property/wrap-predicates.ts';
-import { watchedRun } from '../../../language/purity/watched-run.ts';
+import { isWatched } from '../../../language/purity/watched-run.ts';
 import type { Configuration } from '../../../language/spec/configuration.ts';
 import { type AnyFunction, asWrapperOf } from '../../../language/values/wrappers.ts';
 
@@ -10,9 +10,7 @@ export const wrapCallsOfProperties =
     ...configuration,
     properties: configuration.properties.map((property) =>
       wrapProperty(property, (fn) =>
-        asWrapperOf(fn, (...args) =>
-          watchedRun.value ? fn(...args) : call(property.name, fn, args),
-        ),
+        asWrapperOf(fn, (...args) => (isWatched() ? fn(...args) : call(property.name, fn, args))),
       ),
     ),
   });

@@ -10,7 +10,7 @@ import {
   system,
   vocabulary,
 } from '../../../../checker/index.ts';
-import { watchedRun } from '../../../../checker/language/purity/watched-run.ts';
+import { isWatched } from '../../../../checker/language/purity/watched-run.ts';
 import { configure } from '../../../../checker/language/spec/configuration.ts';
 import { ProcessId } from '../../../../checker/language/values/process-id.ts';
 import { checkConfiguration } from '../../../../checker/search/check.ts';
@@ -120,7 +120,7 @@ test('an abstract state contains the messages in flight, not the object that rec
             })),
           lose({ messages }) {
             // One run of each purity test watches its input through proxies of its own.
-            if (!watchedRun.value) seen.push(types.isProxy(messages));
+            if (!isWatched()) seen.push(types.isProxy(messages));
             return { messages: messages.pop() };
           },
         },
