@@ -1,5 +1,5 @@
 /**
- * Patches `Date`, `performance` and the clocks of `process`, so that the code under test reads a virtual clock and a check is
+ * Patches `Date`, `Temporal`, `performance` and the clocks of `process`, so that the code under test reads a virtual clock and a check is
  * deterministic.
  */
 
@@ -13,6 +13,7 @@ import {
   type VirtualSources,
   wrapMethod,
 } from './sources.ts';
+import { replaceTemporalNow } from './temporal.ts';
 
 const uptime = (sources: VirtualSources): number => sources.uptime();
 
@@ -30,6 +31,7 @@ function hrtime(sources: VirtualSources, previous: unknown): readonly [number, n
 export function replaceClockFunctions(): void {
   replaceIn(Date, { now: (sources) => sources.now() });
   replaceIn(performance, { now: uptime });
+  replaceTemporalNow();
   if (node === undefined) return;
   const { process } = node;
   replaceIn(process.hrtime, { bigint: (sources) => BigInt(machineTime(sources)) * 1_000_000n });

@@ -70,8 +70,8 @@ const describeControlFlow = ({ requests, ended }: ProcessSnapshot): string =>
     ...Array.from(ended.values(), formatWithoutTimestamps),
   ]);
 
-/** A date in ISO format, or the seconds or milliseconds since 1970. */
-const TIMESTAMP = /\d{4}-\d\d-\d\dT[\d:.]*|\d{10,}/g;
+/** A date in ISO format, the seconds or milliseconds since 1970, or a UUID of version 7, which begins with the time. */
+const TIMESTAMP = /\d{4}-\d\d-\d\dT[\d:.]*|\d{10,}|[\da-f]{8}-[\da-f]{4}-7[\da-f-]{21}/g;
 
 const formatWithoutTimestamps = (outcome: CallOutcome | undefined): string =>
   formatValue(outcome).replaceAll(TIMESTAMP, '');

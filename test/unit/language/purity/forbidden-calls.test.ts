@@ -1,4 +1,4 @@
-import { expect, test } from 'vitest';
+import { expect, onTestFinished, test, vi } from 'vitest';
 import {
   patchBuiltIns,
   withCallsForbidden,
@@ -13,4 +13,18 @@ test('the clock is rejected until the last of several searches has ended', () =>
   second();
   expect(ask()).toBeGreaterThan(0);
   expect(Date).toBe(clock);
+});
+
+test('every patched function is restored, and none is added', () => {
+  const Now = { instant: () => 0 };
+  vi.stubGlobal('Temporal', { Now });
+  onTestFinished(() => void vi.unstubAllGlobals());
+  const members = () =>
+    [Math, crypto, performance, Now].map((owner) => Object.getOwnPropertyDescriptors(owner));
+  const before = members();
+  const restore = patchBuiltIns();
+  expect.soft(() => withCallsForbidden('it', Now.instant)).toThrow('it uses Temporal.Now.instant');
+  expect.soft(Object.keys(Now)).toEqual(['instant']);
+  restore();
+  expect(members()).toEqual(before);
 });
