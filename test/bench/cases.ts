@@ -44,6 +44,8 @@ export const CASES: Readonly<Record<string, string>> = {
   'TCP, FIFO queues': `${MODELS}/tcp.ts`,
   'EWD687a, liveness with a bound': `${MODELS}/ewd687a.ts`,
   'bakery, PlusCal style': `${MODELS}/bakery.ts`,
+  'Percolator, objects and arrays': `${MODELS}/percolator.ts`,
+  'transfers, arrays with find and map': `${MODELS}/optimistic.ts --set style=2`,
   'lock server, after an edit': EDITED_SPEC,
 };
 
