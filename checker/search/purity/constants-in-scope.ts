@@ -1,6 +1,6 @@
 /** Collects the constants that a model's functions can read, so that the purity check can detect comparisons with them by `===`. */
 
-import { isCollection, isImmutable, isRecord } from 'immutable';
+import { isCollection, isImmutable, isSeq } from 'immutable';
 import { getOrCreate, groupBy } from '../../language/collections.ts';
 import type { ModelConstants } from '../../language/purity/clones.ts';
 import { canonicalKey, isPlain } from '../../language/values/canonical-key.ts';
@@ -8,7 +8,7 @@ import { ProcessId } from '../../language/values/process-id.ts';
 import { isRising } from '../../language/values/rising.ts';
 import { checkDeadline } from '../limits/deadline.ts';
 import { withScopes } from '../reflection/closure-inspection.ts';
-import { functionsIn, isObjectOrFunction } from '../reflection/functions-in.ts';
+import { dataValuesOf, functionsIn, isObjectOrFunction } from '../reflection/functions-in.ts';
 import { isProxy } from '../reflection/hidden-contents.ts';
 import { readableVariables } from '../reflection/readable-variables.ts';
 
@@ -33,7 +33,7 @@ const objectsInScope = (value: unknown): ReadonlySet<object> =>
 
 /** The object in a variable, and the static fields of a class. */
 const objectsIn = ([value]: readonly [unknown, string]): readonly object[] =>
-  [value, ...(typeof value === 'function' ? Object.values(value) : [])].filter(isObjectOrFunction);
+  [value, ...(typeof value === 'function' ? dataValuesOf(value) : [])].filter(isObjectOrFunction);
 
 /** The depth to which the parts of a module's constants are collected, as in `CONFIG.modes.idle`. */
 const MAX_DEPTH = 3;
@@ -59,7 +59,7 @@ const childObjects = (object: object): readonly object[] =>
   (!isProxy(object) && (object instanceof Map || object instanceof Set)
     ? [...object.values()]
     : isPlain(object) || Array.isArray(object)
-      ? Object.values(object)
+      ? dataValuesOf(object)
       : []
   ).filter((child) => typeof child === 'object' && child !== null);
 
@@ -74,24 +74,31 @@ function keyOf(object: object): string {
       ? object.isEmpty()
       : Object.keys(object).length === 0 && !Object.isFrozen(object);
     // The prototypes of Immutable.js have the marks of collections.
-    const key = isData && !isEmpty && !Object.hasOwn(object, 'constructor') && canonicalKey(object);
-    return key && isNormalised(object) ? key : '';
+    const isValue = isData && !isEmpty && !Object.hasOwn(object, 'constructor');
+    return isValue && isNormalised(object) ? canonicalKey(object) : '';
   } catch {
     return '';
   }
 }
 
-/** Whether `toStateValue` would return this value unchanged. Unlike that function, this one freezes nothing. */
-function isNormalised(value: unknown): boolean {
-  if (typeof value !== 'object' || value === null) return !Object.is(value, -0);
+/**
+ * Whether a value is data that `toStateValue` would return unchanged. Unlike that function, this one freezes nothing and calls no getter.
+ * @param ancestors the objects that contain the value
+ */
+function isNormalised(value: unknown, ancestors = new Set<object>()): boolean {
+  if (!isObjectOrFunction(value)) return !Object.is(value, -0);
   if (value instanceof ProcessId || isRising(value)) return true;
-  if (isCollection(value))
-    return value.every((child, key) => isNormalised(key) && isNormalised(child));
-  if (isRecord(value)) return value.toSeq().every(isNormalised);
-  return (
-    Object.getPrototypeOf(value) !== null &&
-    Object.values(Object.getOwnPropertyDescriptors(value)).every(
-      (field) => field.get === undefined && isNormalised(field.value),
-    )
-  );
+  if (ancestors.has(value)) return false;
+  ancestors.add(value);
+  const result = partsOf(value)?.every((part) => isNormalised(part, ancestors)) ?? false;
+  ancestors.delete(value);
+  return result;
+}
+
+/** Undefined for an object that is not data, or that has a getter. */
+function partsOf(object: object): readonly unknown[] | undefined {
+  if (isImmutable(object) && !isSeq(object)) return [...object.toSeq().entries()].flat();
+  if (!(isPlain(object) || Array.isArray(object))) return undefined;
+  const fields = Object.values(Object.getOwnPropertyDescriptors(object));
+  return fields.some(({ get }) => get) ? undefined : fields.map(({ value }) => value);
 }

@@ -7,9 +7,13 @@ export function functionsIn(value: unknown, visited: Set<unknown> = new Set()): 
   visited.add(value);
   if (typeof value === 'function') return [unwrapFunction(value)];
   return isPlain(value) || Array.isArray(value)
-    ? Object.values(value).flatMap((object) => functionsIn(object, visited))
+    ? dataValuesOf(value).flatMap((object) => functionsIn(object, visited))
     : [];
 }
 
 export const isObjectOrFunction = (value: unknown): value is object =>
   typeof value === 'function' || (typeof value === 'object' && value !== null);
+
+/** Like `Object.values`, but without calling getters, which may throw or have effects. */
+export const dataValuesOf = (object: object): readonly unknown[] =>
+  Object.keys(object).map((name) => Object.getOwnPropertyDescriptor(object, name)?.value);

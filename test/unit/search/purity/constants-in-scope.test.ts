@@ -1,7 +1,8 @@
 import { createRequire } from 'node:module';
 import { createContext, runInContext } from 'node:vm';
 import { buildSync } from 'esbuild';
-import { expect, test } from 'vitest';
+import { Range } from 'immutable';
+import { expect, test, vi } from 'vitest';
 import { constantsOf } from '../../../../checker/search/purity/constants-in-scope.ts';
 
 const BUSY = { kind: 'busy' };
@@ -9,6 +10,18 @@ const isBusy = (at: object): boolean => at === BUSY;
 
 test('the constants that a function reads are found', () => {
   expect(constantsOf({ isBusy }).get('{"kind":"busy"}')).toEqual([BUSY]);
+});
+
+test('getters are not called, and cycles and infinite sequences are no constants', () => {
+  const get = vi.fn();
+  const withGetter = <Owner extends object>(owner: Owner) =>
+    Object.defineProperty(owner, 'lazy', { get, enumerable: true });
+  const helper = withGetter(() => 0);
+  const settings = { nested: withGetter({ busy: BUSY }), all: Range(0, Infinity), self: {} };
+  settings.self = settings;
+  const read = () => [settings, helper];
+  expect([...constantsOf(withGetter({ read })).values()]).toEqual([[BUSY]]);
+  expect(get).not.toHaveBeenCalled();
 });
 
 // Jest, and Vitest with vmThreads, run tests in such contexts.
