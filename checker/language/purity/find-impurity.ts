@@ -7,6 +7,7 @@ import type { Impurity, SilentMistake } from '../errors.ts';
 import { keepOrder } from '../values/map-children.ts';
 import { CloneCache, Cloner, permute } from './clones.ts';
 import { isCheckingLookups } from './lookups.ts';
+import { type TreeCopies, treeCopies } from './structured-clone.ts';
 import { findHarmfulMistake, runWatched } from './watched-run.ts';
 
 /** The first calls of a function also try other permutations. */
@@ -39,21 +40,26 @@ export function findImpurity<Result>(
 ): Mismatch<Result> | undefined {
   const key = keyOf(result);
   const differs = (other: Result) => keyOf(other) !== key;
+  const copies: TreeCopies = { isUsed: false };
+  const runOn = (cloner: Cloner) => treeCopies.with(copies, () => run(cloner));
   const compare = (cloner: Cloner): Mismatch<Result> | undefined => {
-    const another = isCheckingLookups.with(true, () => run(cloner));
+    const another = isCheckingLookups.with(true, () => runOn(cloner));
     if (!differs(another)) return undefined;
+    // A function may rely on copying one part of its input twice. A new `Cloner` shares nothing else.
+    if (copies.isUsed && !differs(run(cloner)) && !differs(run(new Cloner()))) return undefined;
     if (differs(run()) || differs(run())) return { another, impurity: 'hidden state' };
     const dependsOnIdentity =
       cloner.order === keepOrder ||
-      [new Cloner(), new CloneCache(undefined, keepOrder)].map(run).some(differs);
-    return { another, impurity: dependsOnIdentity ? 'identity' : 'order' };
+      [new Cloner(), new CloneCache(undefined, keepOrder)].map(runOn).some(differs);
+    if (!dependsOnIdentity) return { another, impurity: 'order' };
+    return { another, impurity: copies.isUsed ? 'identity in a copy' : 'identity' };
   };
   let watched: ReturnType<typeof runWatched> | undefined;
   for (const cloner of clonersFor(call, cache)) {
     // One run with shared parts is watched. Its proxies can alter a result, so a difference counts only if it remains without them.
     // They would also hide the identity of a constant.
     if (watched === undefined && cloner instanceof CloneCache && !cloner.hasConstants) {
-      watched = runWatched(() => run(cloner), keyOf);
+      watched = runWatched(() => runOn(cloner), keyOf);
       if (watched.key === key) continue;
     }
     const mismatch = compare(cloner);
@@ -61,7 +67,7 @@ export function findImpurity<Result>(
   }
   if (!watched?.mistakes.size) return undefined;
   // In these clones, a write changes only one part.
-  const harmful = findHarmfulMistake(() => run(cache.unshared), keyOf);
+  const harmful = findHarmfulMistake(() => runOn(cache.unshared), keyOf);
   return harmful && { another: harmful.result ?? result, impurity: harmful.mistake };
 }
 
