@@ -95,3 +95,17 @@ test('the text of users stays text', async () => {
   expect(files.get(PAGE)).toContain('\n1\\. \\`x\\`\n');
   expect(files.get(PAGE)).toContain(String.raw`| a \| b \<img\> \[c\](d) \*e\*\\n\# f | in every`);
 });
+
+test('a page lists the assumptions of its spec', async () => {
+  const choices = { ...lockServerSpec.choices, crashing: ['client'] };
+  const files = await committed(
+    { ...lockServerSpec, choices },
+    { ...roomSpec, without: ['knock'] },
+  );
+  expect(files.get('counterexamples/lock-server/README.md')).toContain(
+    '## Assumptions\n\n- Only client processes can crash.\n\n',
+  );
+  expect(files.get(PAGE)).toContain(
+    '## Assumptions\n\n- The spec leaves out the action knock.\n\n',
+  );
+});

@@ -4,6 +4,7 @@ import {
   behaviour,
   forEach,
   invariant,
+  type ProcessId,
   processes,
   spec,
   system,
@@ -23,6 +24,7 @@ const initial = {
   flags: [false, false],
   rows: [{ count: 0 }, { count: 0 }],
   draft: { count: 1 },
+  drafts: Map<string, { count: number }>(),
   members: Set<number>(),
 };
 type State = typeof initial;
@@ -110,6 +112,67 @@ test.each<[string, (state: State) => Partial<State>, string[]]>([
   expect(readsOf(change)).toEqual(expected);
 });
 
+test.each<[string, (state: State) => Partial<State>, string[]]>([
+  ['no entry that set() keeps', ({ store }) => ({ store: store.set('x', 5).delete('y') }), []],
+  [
+    'an entry of the result of set()',
+    ({ store }) => ({ seen: `${store.set('x', 5).get('y')}` }),
+    ['store[y] is 0'],
+  ],
+  [
+    'the rest of a map after delete()',
+    ({ store }) => ({ seen: `${store.delete('x').includes(1)}` }),
+    ['store is {x: 0, y: 0}'],
+  ],
+  [
+    'a member of the result of add()',
+    ({ members }) => ({ seen: `${members.add(2).has(1)}` }),
+    ['members[1] is absent'],
+  ],
+  [
+    'a whole list whose items delete() shifts',
+    ({ list }) => ({ seen: `${list.delete(0).get(0)}` }),
+    ['list is [0, 0]'],
+  ],
+  [
+    'the object that it gives to set()',
+    ({ drafts, draft }) => ({ drafts: drafts.set('x', draft) }),
+    ['draft is {count 1}'],
+  ],
+  [
+    'the object that it returns to update()',
+    ({ drafts, draft }) => ({ drafts: drafts.update('y', () => draft) }),
+    ['draft is {count 1}'],
+  ],
+])('a step that changes a collection reads %s', (_, change, expected) => {
+  expect(readsOf(change)).toEqual(expected);
+});
+
+test('a write skew shows its stale read, although the check reads the result of set()', () => {
+  const doctors = processes('doctor', 2);
+  const start = { onCall: Map(doctors.map((one) => [one, true])), mayLeave: Set<ProcessId>() };
+  const define = () =>
+    behaviour(start, {
+      check: forEach(
+        doctors,
+        ({ onCall, mayLeave }, self) =>
+          onCall.set(self, false).includes(true) && { mayLeave: mayLeave.add(self) },
+      ),
+      leave: forEach(
+        doctors,
+        ({ onCall, mayLeave }, self) => mayLeave.has(self) && { onCall: onCall.set(self, false) },
+      ),
+    });
+  const onCall = spec(system({ name: 'on-call', define }), {
+    about: 'one of two doctors must stay on call',
+    properties: [invariant('covered', ({ onCall }) => onCall.includes(true))],
+  });
+  const steps = displayStepsOf(findTrace(configure(onCall), 'covered'));
+  expect(describeReads(steps[1]!.sharedReads)).toEqual([
+    'onCall is {doctor-1: true, doctor-2: true} (stale after step 3)',
+  ]);
+});
+
 const owners: Readonly<Record<string, string>> = { bob: 'b' };
 const before = {
   owners,
@@ -146,6 +209,13 @@ const READS: readonly ((state: typeof before) => unknown)[] = [
   ({ rows }) => rows.isEmpty(),
   ({ rows }) => rows.every(({ credit }) => credit > 0),
   ({ rows }) => rows,
+  ({ rows }) => rows.delete('b').getIn(['a', 'credit']),
+  ({ rows }) => rows.delete('a').getIn(['b', 'credit']),
+  ({ rows }) => rows.delete('b'),
+  ({ rows }) => rows.setIn(['a', 'credit'], 5).get('a')?.credit,
+  ({ served }) => served.add(2).size,
+  ({ served }) => served.add(3).size,
+  ({ list }) => list.set(0, 0).includes(2),
   ({ plain }) => plain.a.credit,
   ({ plain }) => plain.a.name,
   ({ plain }) => ({ ...plain.a }),
