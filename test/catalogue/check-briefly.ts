@@ -19,6 +19,7 @@ const EXPENSIVE = [
   'pbft',
   'quorum',
   'raft',
+  'raft-membership',
   'raft-one-server',
   'raft-progress',
   'raft-random-timeouts',

@@ -50,8 +50,8 @@ const SPACES: readonly Space[] = [
     // The change of a member of three begins in the first term.
     spec: raftMembershipSpec,
     set: { staying: 2, maxTerm: 1 },
-    states: 18_506,
-    transitions: 34_930,
+    states: 20_385,
+    transitions: 37_888,
     unreachable: ['one server has replaced another'],
   },
 ];
