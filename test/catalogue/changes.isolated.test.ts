@@ -23,10 +23,39 @@ test.each([
   });
 });
 
-test('releasing the lock breaks a lemma, but no guarantee', async () => {
+// The other scopes of these specs pass each of these mistakes.
+test.each([
+  ['fenced-update-second-answer', 'fenced-update', 'the stock only falls, by one at a time'],
+  ['ring-election-copied-list', 'ring-election', 'all know the same leader, the highest node'],
+])('the mistake %s fails %s under any network', async (patch, spec, property) => {
+  expect(await checkIn(copyOfCatalogue(patch), spec)).toMatchObject({
+    code: 1,
+    scope: 'any network',
+    violated: [property],
+  });
+});
+
+test('releasing the lock breaks no property', async () => {
   const project = copyOfCatalogue('fencing-release');
-  const check = () => checkIn(project, 'fencing', 'a client is paused');
-  expect((await check()).violated).toEqual(['a holder loses the lock only when its lease ends']);
+  expect(await checkIn(project, 'fencing', 'a client is paused')).toMatchObject({
+    code: 0,
+    outcome: 'holds',
+  });
+});
+
+test('a release that frees any holder violates Exclusive grants, without the lemmas', async () => {
+  const project = copyOfCatalogue('fencing-release-frees-any-holder');
+  deleteLemmas(project);
+  expect(await checkIn(project, 'fencing')).toMatchObject({
+    code: 1,
+    violated: ['the lock is only granted when it is free'],
+  });
+});
+
+test('an end record breaks a lemma, but no guarantee', async () => {
+  const project = copyOfCatalogue('two-phase-commit-end-record');
+  const check = () => checkIn(project, 'two-phase-commit', 'each fault once');
+  expect((await check()).violated).toEqual(['the coordinator never changes its decision']);
   deleteLemmas(project);
   expect(await check()).toMatchObject({ code: 0, outcome: 'holds' });
 });

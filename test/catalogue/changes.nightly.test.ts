@@ -1,4 +1,4 @@
-// Correct changes that real implementations make, each checked in all default scopes of its spec.
+// Correct changes and mistakes that real implementations make, each checked in all default scopes of its spec.
 import { readFileSync, writeFileSync } from 'node:fs';
 import { join } from 'node:path';
 import { expect, test } from 'vitest';
@@ -24,12 +24,43 @@ test.each([
   expect(await checkIn(project, spec)).toMatchObject(HOLDS);
 });
 
-test('releasing the lock holds without the one lemma that forbids it', async () => {
-  const project = copyOfCatalogue('fencing-release');
-  const file = join(project, 'specs/fencing-lemmas.ts');
-  const lemma = /^ {2}stepInvariant\(\n +'a holder loses the lock only.*?^ {2}\),$/ms;
+test.each(['fencing-release', 'fencing-release-without-a-write'])(
+  '%s holds with the lemmas',
+  async (patch) => {
+    expect(await checkIn(copyOfCatalogue(patch), 'fencing')).toMatchObject(HOLDS);
+  },
+);
+
+test('an end record holds without the one lemma that forbids it', async () => {
+  const project = copyOfCatalogue('two-phase-commit-end-record');
+  const file = join(project, 'specs/two-phase-commit-lemmas.ts');
+  const lemma = /^ {2}stepInvariant\(\n +'the coordinator never changes.*?^ {2}\),$/ms;
   writeFileSync(file, readFileSync(file, 'utf8').replace(lemma, ''));
-  expect(await checkIn(project, 'fencing')).toMatchObject(HOLDS);
+  expect(await checkIn(project, 'two-phase-commit')).toMatchObject(HOLDS);
+});
+
+test.each([
+  [
+    'membership-stale-acknowledgement',
+    'raft-membership',
+    'followers have the entries that their leader counts as replicated',
+  ],
+  ['membership-first-configuration', 'raft-membership', 'leaders have every committed entry'],
+  ['membership-first-configuration', 'raft-one-server', 'leaders have every committed entry'],
+  [
+    'quorum-unsaved-write-back',
+    'quorum',
+    'a read never returns an older version than an earlier read',
+  ],
+  [
+    'fencing-release-frees-any-holder',
+    'fencing',
+    'a holder loses the lock only when its lease ends',
+  ],
+])('the mistake %s fails %s', async (patch, spec, property) => {
+  const { code, violated } = await checkIn(copyOfCatalogue(patch), spec);
+  expect(violated).toContain(property);
+  expect(code).toBe(1);
 });
 
 test('a leader that never gets past an inherited entry fails raft-progress', async () => {

@@ -42,7 +42,8 @@ export function deleteLemmas(project: string): void {
 export async function checkIn(project: string, spec: string, scope?: string) {
   const args = [spec, '--workers=1', '--format=json', ...(scope ? ['--scope', scope] : [])];
   const { code, out } = await started(args, 'check', {}, project);
-  const { outcome, properties }: JsonReport = JSON.parse(out);
+  const report: JsonReport = JSON.parse(out);
+  const { outcome, properties } = report;
   const violated = properties.filter(({ status }) => status === 'violated').map(({ name }) => name);
-  return { code, outcome, properties, violated };
+  return { code, outcome, scope: report.scope, properties, violated };
 }
