@@ -25,7 +25,7 @@ test('the report on Raft has the figures and properties of a real check', () => 
   const holding = properties.filter(({ status }) => status === 'holds');
   const report = [
     ...holding.map(({ name }) => `✓ ${raftSpec.labels[name]}: ${name}`),
-    `✓ … more properties; ${properties.length - holding.length} required situations reached; ${variants.length} planted bugs caught`,
+    `✓ … more properties; ${properties.length - holding.length} witnesses reached; ${variants.length} planted bugs caught`,
     'HOLDS  raft, within these bounds',
   ];
   const [, shown = ''] = /^```text\n(.*?)\n```$/ms.exec(readme) ?? [];

@@ -24,7 +24,7 @@ const check = (line: string) => run(`check ${line}`.split(' '), [stairsSpec(['to
 test('a check leaves out the listed scopes and the one named deep, and says so', async () => {
   const { code, out } = await check('stairs');
   expect(code).toBe(0);
-  expect(out).toContain('Skipped: 2 slow scopes (--all).');
+  expect(out).toContain('Skipped: 2 deep scopes (--all).');
   expect(JSON.parse((await check('stairs --format json')).out)).toMatchObject({
     scopes: [{ name: 'low' }, { name: 'deep water' }],
     omittedScopes: ['deep', 'tower'],

@@ -24,7 +24,7 @@ test('a spec is searched in all its scopes but the deep one', async () => {
   expect(out).toMatch(/two buyers +\d+ states/);
   expect(out).not.toMatch(/deep +\d+ states/);
   expect(out).toContain('\n  deep (deep, not searched)\n');
-  expect(out).toContain('Skipped: 1 slow scope (--all).');
+  expect(out).toContain('Skipped: 1 deep scope (--all).');
   // Each witness is reached in one of them.
   expect(out).toMatch(/reached in 1 step +an office has crashed \(in .one buyer and a crash.\)/);
   expect(out).toContain('discard: a message is dropped because its receiver is down');

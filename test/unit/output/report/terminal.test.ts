@@ -19,7 +19,7 @@ test('a spec that holds', () => {
 
       ✓ reads see the last write
       ✓ ballots never fall
-      ✓ 1 required situation reached
+      ✓ 1 witness reached
 
       parameters  servers = 3; quorum = majority; stale = false
       bounds      maxBallot ≤ 4; inFlight ≤ 5

@@ -17,7 +17,7 @@ test('one scope names its pruning bound, and a requested fault that never happen
     '--set=diskLoss=1',
     '--strict',
   );
-  expect(text).toMatch(/in transit pruned [\d,]+ steps.*\(--set inFlight=2\)/);
+  expect(text).toMatch(/in flight pruned [\d,]+ steps.*\(--set inFlight=2\)/);
   expect(text).toMatch(/Also set crash=1,restart=1.*HOLDS .*diskLoss never happened/);
   expect(code).toBe(0);
 });
