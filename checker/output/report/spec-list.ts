@@ -4,6 +4,7 @@ import { groupBy } from '../../language/collections.ts';
 import type { Spec } from '../../language/spec/spec.ts';
 import { escapeInvisible } from '../../language/values/escape.ts';
 import { compareNaturally } from '../../language/values/sort-by-key.ts';
+import { checkCommand } from './check-command.ts';
 import { executable } from './command-line.ts';
 import { maxLength, wrapAfter } from './layout.ts';
 
@@ -15,17 +16,19 @@ export const groupBySection = <Item extends { readonly section?: string | undefi
     ([a], [b]) => Number(a === '') - Number(b === '') || compareNaturally(a, b),
   );
 
-/** The name and description of each spec. Sections have headings, if there are several. */
+/** The name and description of each spec. Sections have headings, if there are several. It ends with a command to try. */
 export function specList(specs: readonly Spec[]): string {
-  if (specs.length === 0)
-    return `There are no specs in specs/. To add an example: ${executable()} init\n`;
   const sections = groupBySection(specs);
+  const first = sections[0]?.[1][0];
+  if (first === undefined)
+    return `There are no specs in specs/. To add an example: ${executable()} init\n`;
   return sections
     .flatMap(([section, members]) =>
       sections.length > 1
         ? ['', escapeInvisible(section || 'Other specs'), ...specLines(members, '  ')]
         : specLines(members, ''),
     )
+    .concat('', escapeInvisible(`To check one: ${checkCommand(first, {})}`))
     .map((line) => `${line.trimEnd()}\n`)
     .join('');
 }

@@ -208,7 +208,7 @@ test('another module that cannot be loaded is only mentioned', async () => {
 test('the list has the other specs: 2', async () => {
   const { code, out, err } = await run(['check'], modules);
   expect(code).toBe(2);
-  expect(out.match(/^\w+/gm)).toEqual(['clock', 'mild', 'room']);
+  expect(out.match(/^\w+(?= {2})/gm)).toEqual(['clock', 'mild', 'room']);
   expect(err).toContain('specs/broken.ts');
 });
 

@@ -213,6 +213,8 @@ test('the list groups specs by section, with numbers in numeric order', async ()
 
     Other specs
       mild  a variant that breaks nothing
+
+    To check one: npm run check vacuous
     "
   `);
 });
@@ -226,6 +228,8 @@ test('without a name, every spec is listed on a line', async () => {
     vacuous  a witness that does not exist
     endless  a counter that never stops
     faulty   a date in a state
+
+    To check one: npm run check room
     "
   `);
 });
