@@ -124,11 +124,16 @@ function unknownFieldFinding(
     : isPlain(of) || isRecord(of)
       ? `If the field is optional, initialise it with ${name}: undefined.`
       : 'To read a member, write get(…) or [index]; an entry of a Map is [key, value].';
+  const messageKind: unknown =
+    isPlain(of) && read.property === undefined && Reflect.get(of, 'kind');
   return {
     code: 'unknown-field',
     subject,
     property: read.property,
     location,
+    ...(typeof messageKind === 'string' && {
+      repeats: findingKey({ code: 'unknown-message-field', subject: `${messageKind}.${name}` }),
+    }),
     seen: `The ${callerOf(read)} reads ${name}, a field that no ${read.ownerKind ?? type} has.`,
     why: 'The field is always undefined, so a condition on it always has the same result.',
     remedy: intended === undefined ? `Check the name. ${advice}` : `Did you mean ${intended}?`,
