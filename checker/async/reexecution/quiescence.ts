@@ -103,4 +103,4 @@ export class Quiescence {
 }
 
 const THREAD =
-  'the code starts a worker thread, whose steps Holds cannot order. Pass the code a fake instead, or do that work before the check.';
+  'the code starts a worker thread, whose steps Holds cannot order. Pass the code a fake instead, or do that work before the check, which leaves its races unchecked.';

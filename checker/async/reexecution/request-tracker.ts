@@ -61,7 +61,7 @@ export class RequestTracker {
   #noteSharing(reason: string): void {
     if (this.#context.hasBudget('crash'))
       throw new ModelError(
-        `a task cannot crash alone, because the tasks ${reason}. Give each task its own clients, or make the tasks requests of one server.`,
+        `a task cannot crash alone, because the tasks ${reason}. If they are separate processes, give each task its own clients. Otherwise, make them requests of one server.`,
       );
     this.#context.caveats.add(`The tasks ${reason}, so the verdict is about a single process.`);
   }

@@ -45,7 +45,7 @@ export function rejectOutsidePromises(task: string, replay: () => unknown): void
   if (wait === undefined) return;
   abandonRecentCode();
   throw new ModelError(
-    `${task} waits${locationSuffix(wait.locate())} for a promise that was created outside the task, which Holds cannot control. Await that promise before the check, create it inside the task, or load its module with freshModules.`,
+    `${task} waits${locationSuffix(wait.locate())} for a promise that was created outside the task, which Holds cannot control. Create it inside the task, or load its module with freshModules. If you await it before the check instead, a pass says nothing about races with that work.`,
   );
 }
 

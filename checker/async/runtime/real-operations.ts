@@ -25,7 +25,7 @@ const CHANNEL_REMEDY =
 
 const THREAD_POOL = 'a function that runs in another thread';
 const USE_SYNC =
-  'Use its synchronous form, such as scryptSync, createHash or gzipSync, or pass the code a fake instead.';
+  'Pass the code a fake instead. If you use its synchronous form, such as scryptSync, createHash or gzipSync, a pass says nothing about races while the code waits for it.';
 
 /** Types of async resources, with their descriptions for the user and the remedy. */
 const OPERATIONS: readonly (readonly [types: RegExp, description: string, remedy?: string])[] = [

@@ -6,7 +6,7 @@ import { sockets } from './sockets.ts';
 /** Beyond this many connections, Holds closes those that earlier executions have left over. PostgreSQL allows 100 by default. */
 export const MAX_CONNECTIONS = 30;
 
-export const EVICTED = `the tasks have left more than ${MAX_CONNECTIONS} connections open, so Holds closed those that seemed unused, but the code now uses one. Close the clients that a task creates, and give shared pools fewer connections.`;
+export const EVICTED = `the tasks have left more than ${MAX_CONNECTIONS} connections open, so Holds closed those that seemed unused, but the code now uses one. Close the clients that a task creates, and give shared pools fewer connections, but enough for the requests that should race.`;
 
 /**
  * The client learns of the closure only when it next uses the socket, which may be long after the check. If it were told at once, the client

@@ -15,10 +15,13 @@ export const tracksConnections = (model: ModelInstance, { budget }: Environment)
 /** Why `disconnect`, `overtake`, `close` and `onDisconnect` cannot be used, with the remedy; false if they can. */
 export function whyNoConnections({ network, connections, budget }: Environment): string | false {
   if (network !== 'fifo')
-    return "a connection keeps its messages in order. Set network: 'fifo' in every scope that uses it";
+    return "a connection keeps its messages in order, so no other network applies. Set network: 'fifo' in every scope that uses it, after which a pass says nothing about reordered messages";
   if (connections.length === 0)
     return "no message is sent over a connection. Add connections: 'all' to the spec, or list the kinds";
-  return budget.byzantine > 0 && 'forged messages belong to no connection. Set byzantine=0';
+  return (
+    budget.byzantine > 0 &&
+    'forged messages belong to no connection. Check traitors and connections in separate specs, although neither pass then covers the two together'
+  );
 }
 
 /** @throws ModelError if a role has `onDisconnect`, and the environment does not support it */

@@ -40,7 +40,7 @@ interface FaultDescription {
   readonly inAnyNetwork: 'budgeted' | 'included' | 'rejected';
   /** Whether an asymmetric model with this fault is searched without reduction, as in the first release, instead of being rejected. */
   readonly allowsAsymmetry?: true;
-  /** Its position among the faults that "Not tried" suggests first, because most systems are meant to tolerate them. */
+  /** Its position among the faults that a pass suggests. Most systems are meant to tolerate the first ones. Default: next to last. */
   readonly priority?: number;
   /** Why it can never happen. */
   readonly whyImpossible: Obstacle;
@@ -54,7 +54,7 @@ const unlessSomeRole =
     !exposed.some(({ role }) => test(role)) && reason;
 
 const NO_DISK =
-  "no role that may crash has durable state. Declare it in the role, as in durable: ['log']";
+  "no role that may crash has durable state. If the real process stores a field, declare it in the role, as in durable: ['log']";
 
 const OF_MESSAGE = {
   inAnyNetwork: 'budgeted',
@@ -121,7 +121,8 @@ export const FAULT_TABLE: Readonly<Record<ProtocolFault, FaultDescription>> = {
     nouns: ['tick of message delay', 'ticks of message delay'],
     inAnyNetwork: 'included',
     whyImpossible: ({ synchronous }) =>
-      !synchronous && 'messages can already take any time. It needs synchronous=true',
+      !synchronous &&
+      'messages can already take any time. It applies only with synchronous=true, which allows fewer delays',
   },
   byzantine: {
     nouns: ['Byzantine process', 'Byzantine processes'],
@@ -136,7 +137,8 @@ export const FAULT_TABLE: Readonly<Record<ProtocolFault, FaultDescription>> = {
   tornWrite: {
     ...OF_DISK,
     nouns: ['torn write', 'torn writes'],
-    priority: 3,
+    // A model with a single durable field often has no step to tear.
+    priority: Infinity,
     whyImpossible: unlessSomeRole(hasDurableState, NO_DISK),
     whyUnsupported: ({ exposed }) => {
       const whole = exposed.find(({ role }) => definitionOf(role)?.durable === 'everything');

@@ -117,6 +117,6 @@ export const formatLatency = ({ minLatency, maxLatency }: LatencyLimits): string
 export function rejectLatency(spec: string, limits: LatencyLimits, feature: string): void {
   if (limits.maxLatency > 0)
     throw new UsageError(
-      `${spec}: ${feature} does not support a latency, which is ${formatLatency(limits)} here. Set latency to 0 for it.`,
+      `${spec}: ${feature} does not support a latency, which is ${formatLatency(limits)} here. Set latency to 0 for it, which leaves the delays of messages unchecked.`,
     );
 }

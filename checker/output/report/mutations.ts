@@ -162,6 +162,6 @@ export function mutationSummary(rows: readonly MutationRow[], ansi: Colours): st
   ].join('; ');
   const colour = unexplained ? ansi.red : undecided ? ansi.yellow : ansi.green;
   const advice =
-    'If a mutation breaks nothing, either the model does not need the rule or the spec does not test it. Remove the rule, add a scope or property that depends on it, or give the reason in the field "spare" of the spec.';
+    'If a mutation breaks nothing, either the model does not need the rule or the spec does not test it. Add a scope or property that depends on it, or give the reason in the field "spare" of the spec. A larger system may still need the rule.';
   return `\n${ansi.bold(colour(line))}\n${unexplained ? `${wrapAfter('', advice).join('\n')}\n` : ''}`;
 }

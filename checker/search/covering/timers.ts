@@ -8,6 +8,7 @@ import { ModelError } from '../../language/errors.ts';
 import type { ModelInstance } from '../../language/model/instance.ts';
 import { withClock } from '../../language/model/role.ts';
 import { wrapModelFunctions } from '../../language/model/transform.ts';
+import { doesNotApply } from '../../language/spec/any-network-rejection.ts';
 import { type AnyFunction, asWrapperOf } from '../../language/values/wrappers.ts';
 import type { ProtocolValues } from '../fast-engine/protocol-state/protocol-values.ts';
 
@@ -21,15 +22,15 @@ export function withTimersDue(values: ProtocolValues, local: number): number {
 /** A model whose functions throw a `ModelError` if they read a timer. In a role without timers, such a read is a harmless constant. */
 export const withoutTimerReads = (model: ModelInstance): ModelInstance =>
   wrapModelFunctions(model, (_, run, __, role) =>
-    role !== undefined && model.roles[role]?.timers ? rejectingTimerReads(run) : run,
+    role !== undefined && model.roles[role]?.timers ? rejectingTimerReads(run, model) : run,
   );
 
-function rejectingTimerReads<F extends AnyFunction>(run: F): F {
+function rejectingTimerReads<F extends AnyFunction>(run: F, model: ModelInstance): F {
   return asWrapperOf(run, (...inputs: object[]) => {
     let rejection: ModelError | undefined;
     const reject = (timer: string): never => {
       rejection = new ModelError(
-        `it reads timer "${timer}" with remaining or isRunning, but a search with network=any does not count ticks. Keep a flag in the local state and clear it when the timer fires, or use another network.`,
+        doesNotApply(model, [`it reads timer "${timer}" with remaining or isRunning`]),
       );
       throw rejection;
     };

@@ -21,7 +21,8 @@ function wrongSymmetry(results: readonly CheckResult[]): readonly Finding[] {
       subject: 'symmetry',
       seen: `The declared symmetry is wrong: ${report.split('\n', 1)[0]}`,
       why: 'All states were searched without it, so the result is right but took longer.',
-      remedy: 'Make the function treat all processes alike, or remove the declaration.',
+      remedy:
+        'If the real system treats all processes alike, let the function do so too. Otherwise, remove the declaration.',
     },
   ];
 }

@@ -166,12 +166,18 @@ test('a skipped property holds if a timed scope with crashes and restarts decide
   expect(code).toBe(0);
 });
 
-test('a refusal lists all its reasons with their remedies', () => {
+test('a model that this network does not apply to gets no advice on its timing', () => {
   const checked = impatient({ network: 'any', faults: { byzantine: 1 } });
+  expect(() => configure(checked)).toThrowErrorMatchingInlineSnapshot(
+    `[ModelError: impatient: network=any does not apply to this model, because the spec allows Byzantine processes (byzantine=1). Keep the model and its faults, and check them without this network. If that search is too large, see the other remedies in docs/how-to/state-space-explosion.md.]`,
+  );
+});
+
+test('a refusal lists all conflicting settings with their remedies', () => {
+  const checked = impatient({ network: 'any' });
   expect(() => configure(checked)).toThrowErrorMatchingInlineSnapshot(`
     [ModelError: impatient: network=any cannot be combined with synchronous=true, because it delays messages without limit, so the timers of role monitor would no longer wait for them. Set synchronous=false to let them fire at any time, or use another network.
-    impatient: a latency of 1 cannot be combined with network=any, which has no limit on delays. Use another network, or set latency=0.
-    impatient: network=any cannot be used, because it does not support the fault byzantine (Byzantine processes). Set byzantine=0, or use another network, such as network: 'fifo'.]
+    impatient: a latency of 1 cannot be combined with network=any, which has no limit on delays. Use another network, or set latency=0.]
   `);
 });
 

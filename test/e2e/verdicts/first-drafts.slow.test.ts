@@ -51,7 +51,7 @@ test('a rising number that is not durable', async () => {
       result: {term 0, stands false}
       with every term 1 higher: node-1 in {term 1, stands false}
       result: {term 0, stands false}
-    A crash resets term, but a rising number must not start again. Add term to the role's \`durable\`. If the reset is intended, turn this reduction off with --set rising=false.
+    A crash resets term, but a rising number must not start again. If the real process stores it, add term to the role's \`durable\`. Otherwise the reset may be a bug, so check it without this reduction: --set rising=false.
     "
   `);
   expect(code).toBe(2);

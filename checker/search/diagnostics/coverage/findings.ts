@@ -42,7 +42,7 @@ const unreachedBranch = ({ location, guard }: UnreachedBranch): Finding => ({
   seen: `The branch at ${formatLocation(location)} never ran, because ${causeOf(guard)}.`,
   why: 'A wrong guard removes behaviour from the model, and with it any bug in that behaviour.',
   remedy:
-    'Correct the guard, delete the branch, or add a scope that reaches it, perhaps with more processes.',
+    'Correct the guard, or add a scope that reaches it, perhaps with more processes or faults. Delete the branch only if the real system does not have it.',
 });
 
 const unreachedConclusion = ({ property, guard, location }: UnreachedBranch): Finding => ({

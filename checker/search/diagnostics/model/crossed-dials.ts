@@ -118,5 +118,6 @@ const crossedDials = ({ transition }: Successor, peer: ProcessId): Finding => ({
   subject: actionOf(transition),
   seen: `${laneOf(transition)} and ${peer} opened a connection to each other at once, and the close in "${actionOf(transition)}" ended both.`,
   why: 'Holds gives a pair one connection. With two real sockets, each process may close the one that the other keeps, which was not checked.',
-  remedy: 'Let only one of them send first, or model the two sockets with ids in the messages.',
+  remedy:
+    'Model the two sockets with ids in the messages. If only one of the real processes ever connects, let only that one send first.',
 });

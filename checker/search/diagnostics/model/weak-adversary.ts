@@ -25,7 +25,7 @@ export function watchAdversary({ model }: Configuration): SearchObserver | undef
       const quorum = formed.get(name) ?? Infinity;
       if (!same && quorum <= adversary.traitors && !kindsOfTraitors.has(of))
         throw new ModelError(
-          `${model.name}: the certificate ${name} has a quorum of ${quorum}, so with traitors: ${adversary.traitors} it needs no correct signer, and could certify a "${of}" that no process has sent. Raise the quorum, or list every possible "${of}" in invents.`,
+          `${model.name}: the certificate ${name} has a quorum of ${quorum}, so with traitors: ${adversary.traitors} it needs no correct signer, and could certify a "${of}" that no process has sent. To check this quorum, list every possible "${of}" in invents. If the real quorum is larger, raise it.`,
         );
       const location = functionLocation(justifies);
       const isSent = calledHandlers.has(`${adversary.name} ${of}`);

@@ -77,7 +77,7 @@ export function permutationChecks(
     if (number !== undefined) return number;
     const reason = `${name}: action "${action.name}" is defined for ${formatModelValue(action.argument)}, but not for ${formatModelValue(argument)}, which breaks the declared symmetry`;
     throw new ModelError(
-      `${reason}. Define the action for all of them, or remove the symmetry declaration.`,
+      `${reason}. If that is a mistake, define the action for all of them. Otherwise, remove the symmetry declaration.`,
       { reason },
     );
   };

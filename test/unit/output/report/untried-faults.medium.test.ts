@@ -61,27 +61,28 @@ async function followAdvice(specs: SpecSource, ...args: readonly string[]) {
 test.each<[Spec['scopes'], string, string, number]>([
   [
     {},
-    'crash, restart, tornWrite, loss, duplication, partition, pause, diskLoss',
+    'crash, restart, loss, duplication, partition, pause, diskLoss, tornWrite',
     '--set crash=1 --set restart=1',
     0,
   ],
-  [{ calm: {}, rough: common }, 'tornWrite, diskLoss, partitions=one-way', '--set tornWrite=1', 1],
+  [{ calm: {}, rough: common }, 'diskLoss, partitions=one-way, tornWrite', '--set diskLoss=1', 0],
   [
     { rough: { ...common, tornWrite: 0, diskLoss: 1 }, deep: { ...reboot, tornWrite: 1 } },
     'partitions=one-way. Skipped: tornWrite, 1 deep scope (--all)',
     '--set partitions=one-way',
     0,
   ],
-  [{ any: { network: 'any', ...reboot } }, 'tornWrite, diskLoss', '--set tornWrite=1', 1],
+  [{ any: { network: 'any', ...reboot } }, 'diskLoss, tornWrite', '--set diskLoss=1', 0],
+  [{ any: { network: 'any', ...reboot, diskLoss: 1 } }, 'tornWrite', '--set tornWrite=1', 1],
   [
     { calm: {}, deep: { ...reboot, loss: 1 } },
-    'tornWrite, duplication, partition, pause, diskLoss. Skipped: crash, restart, loss, 1 deep scope (--all)',
-    '--set crash=1 --set restart=1 --set tornWrite=1',
-    1,
+    'duplication, partition, pause, diskLoss, tornWrite. Skipped: crash, restart, loss, 1 deep scope (--all)',
+    '--set duplication=1',
+    0,
   ],
   [
     { final: { ...common, restart: 0 } },
-    'restart, tornWrite, diskLoss, partitions=one-way',
+    'restart, diskLoss, partitions=one-way, tornWrite',
     '--set restart=1',
     0,
   ],
@@ -90,7 +91,7 @@ test.each<[Spec['scopes'], string, string, number]>([
       timed: { synchronous: true },
       deep: { ...common, synchronous: true, tornWrite: 1, diskLoss: 1 },
     },
-    'late. Skipped: crash, restart, tornWrite, loss, duplication, partition, pause, diskLoss, 1 deep scope (--all)',
+    'late. Skipped: crash, restart, loss, duplication, partition, pause, diskLoss, tornWrite, 1 deep scope (--all)',
     '--set late=1',
     0,
   ],
@@ -128,7 +129,7 @@ test('a variant that only adds an untried fault is suggested, unless the check h
     'Known not to survive torn writes: --variant torn\n',
   );
   expect(await followAdvice([subject], 'store', '--set=crash=2')).toContain(
-    'store --set crash=2 --set tornWrite=1',
+    'store --set crash=2 --set loss=1',
   );
 });
 
@@ -141,12 +142,12 @@ test('the command for a file must suit all of its specs', async () => {
   });
   const other = spec(counter, { about: 'counts', properties: [] });
   expect(await followAdvice({ [file]: () => ({ subject }) }, file)).toEqual([
-    'tornWrite, diskLoss, partitions=one-way',
-    'store.ts --set tornWrite=1',
-    1,
+    'diskLoss, partitions=one-way, tornWrite',
+    'store.ts --set diskLoss=1',
+    0,
   ]);
   expect(await followAdvice({ [file]: () => ({ subject, other }) }, file)).toEqual([
-    'tornWrite, diskLoss, partitions=one-way',
+    'diskLoss, partitions=one-way, tornWrite',
     undefined,
     undefined,
   ]);
@@ -185,7 +186,7 @@ test('JSON lists the faults after a pass only', async () => {
     );
     return JSON.parse(out).untriedFaults;
   };
-  expect(await faultsWith('diskLoss=1')).toEqual(['tornWrite', 'partitions=one-way']);
+  expect(await faultsWith('diskLoss=1')).toEqual(['partitions=one-way', 'tornWrite']);
   expect(await faultsWith('tornWrite=1')).toBeUndefined();
 });
 

@@ -126,7 +126,9 @@ describe('a function that reads a timer is rejected', () => {
     ['action "sly"', { actions: { sly: (_, { remaining }) => swallow(() => remaining('long')) } }],
   ])('%s', async (name, definition) => {
     await expect(check(specOf(definition, never('x'), 1))).rejects.toThrow(
-      new RegExp(`^timed: ${name} of role node: it reads timer "long" with remaining or isRunning`),
+      new RegExp(
+        `^timed: ${name} of role node: network=any does not apply .* it reads timer "long"`,
+      ),
     );
   });
 

@@ -219,11 +219,11 @@ describe('the handler', () => {
 
 test.each<[typeof client, EnvironmentDefinition<Name>, RegExp]>([
   [client, { network: 'unordered' }, /the fault disconnect .* network: 'fifo'/],
-  [client, { network: 'any' }, /the fault disconnect .* network: 'fifo'/],
+  [client, { network: 'any' }, /does not apply .* allows broken connections/],
   [client, { connections: [] }, /Add connections: 'all'/],
-  [client, { faults: { disconnect: 1, byzantine: 1 } }, /Set byzantine=0/],
+  [client, { faults: { disconnect: 1, byzantine: 1 } }, /in separate specs, although neither/],
   [{ ...client, actions: { disconnect: () => false } }, {}, /Rename the action/],
-  [listening, { network: 'any', faults: {} }, /onDisconnect of role client .* network: 'fifo'/],
+  [listening, { network: 'any', faults: {} }, /does not apply .* client has onDisconnect/],
   [listening, { faults: { disconnect: 'unlimited' } }, /notices would pile up/],
   [listening, { faults: { crash: 'unlimited', restart: 'unlimited' } }, /notices would pile up/],
 ])('an unsupported combination is rejected (%#)', async (clientRole, environment, reason) => {

@@ -122,7 +122,7 @@ test('ignored messages cannot be kept in a synchronous network', () => {
   const choices = { ...leasesSpec.choices, ignored: 'kept' as const };
   const keeping = { ...leasesSpec, choices };
   expect(() => configure(keeping)).toThrowErrorMatchingInlineSnapshot(
-    `[ModelError: leases: synchronous=true cannot be combined with ignored: 'kept', because a tick waits until no message is in flight, and ignored messages stay in flight forever. Remove ignored, or set synchronous=false.]`,
+    `[ModelError: leases: synchronous=true cannot be combined with ignored: 'kept', because a tick waits until no message is in flight, and ignored messages stay in flight forever. Set synchronous=false. If you remove ignored instead, a pass says nothing about an ignored message that is handled later.]`,
   );
   expect(configure(keeping, { set: { synchronous: false } }).environment.ignored).toBe('kept');
 });

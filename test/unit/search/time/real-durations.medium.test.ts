@@ -135,7 +135,7 @@ describe('errors', () => {
     ['a long latency', aligned, ['--set=latency=400'], SCALE],
     ['a long range', aligned, ['--set=maxLatency=400'], SCALE],
     ['a timer without a handler', sessions, [], 'timers: { "session client-1": () => false }'],
-    ['connections with a latency', socket, [], 'Remove connections'],
+    ['connections with a latency', socket, [], 'cannot be combined with connections'],
   ])('give a remedy for %s', async (_, of, options, remedy) => {
     const { code, text } = await checkCommand(of, ...options);
     expect(text).toContain(remedy);

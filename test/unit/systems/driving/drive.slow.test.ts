@@ -31,7 +31,7 @@ test('a fault that has no handler can be left out', async () => {
     for (const run of runs) await run.drive({ roles: { server: { on } }, compare: nothing });
   };
   await expect(drives()).rejects.toThrowErrorMatchingInlineSnapshot(
-    `[UsageError: The trace contains the step "server: crashes", but the driver has no function for it. Add roles.server.crash, or disable the fault: { set: { crash: 0 } }.]`,
+    `[UsageError: The trace contains the step "server: crashes", but the driver has no function for it. Add roles.server.crash, or leave the fault untested: { set: { crash: 0 } }.]`,
   );
 });
 

@@ -134,7 +134,7 @@ describe('a mutable role works with', () => {
     expect(await check(safety, { set })).toMatchObject({ outcome: 'holds', isCovering: true });
     expect((await check(safety, { set, variant: 'forgetful' })).outcome).toBe('violated');
     await expect(check(lock({ replay: true }).safety, { set })).rejects.toThrow(
-      'role client has replay, so each repeated message',
+      'does not apply to this model, because role client has replay',
     );
   });
 
