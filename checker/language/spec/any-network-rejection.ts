@@ -8,9 +8,10 @@ import { joinNames } from '../values/format.ts';
  * It never advises dropping a feature, because the bug may lie there.
  * @param features clauses that complete "because"
  */
-export function doesNotApply(model: ModelInstance, features: readonly string[]): string {
-  const remedy = adversaryOf(model)
-    ? 'The adversary needs this network, so it can attack only a simpler model, whose pass says nothing about the omitted part.'
-    : 'Keep the model and its faults, and check them without this network. If that search is too large, see the other remedies in docs/how-to/state-space-explosion.md.';
+export function doesNotApply(features: readonly string[], model?: ModelInstance): string {
+  const remedy =
+    model && adversaryOf(model)
+      ? 'The adversary needs this network, so it can attack only a simpler model, whose pass says nothing about the omitted part.'
+      : 'Keep the model and its faults, and check them without this network. If that search is too large, see the other remedies in docs/how-to/state-space-explosion.md.';
   return `network=any does not apply to this model, because ${joinNames(features, 'conjunction', Infinity)}. ${remedy}`;
 }

@@ -2,6 +2,7 @@
 
 import { ModelError } from '../errors.ts';
 import type { ModelInstance } from '../model/instance.ts';
+import { doesNotApply } from './any-network-rejection.ts';
 import type { Environment } from './faults.ts';
 
 /** The name of the first role whose processes handle the end of a connection. */
@@ -15,7 +16,7 @@ export const tracksConnections = (model: ModelInstance, { budget }: Environment)
 /** Why `disconnect`, `overtake`, `close` and `onDisconnect` cannot be used, with the remedy; false if they can. */
 export function whyNoConnections({ network, connections, budget }: Environment): string | false {
   if (network !== 'fifo')
-    return "a connection keeps its messages in order, so no other network applies. Set network: 'fifo' in every scope that uses it, after which a pass says nothing about reordered messages";
+    return "a connection keeps its messages in order. Set network: 'fifo' in every scope that uses it, after which a pass says nothing about reordered messages";
   if (connections.length === 0)
     return "no message is sent over a connection. Add connections: 'all' to the spec, or list the kinds";
   return (
@@ -40,6 +41,7 @@ export function validateOnDisconnect(
 
 /** @throws ModelError if the environment does not support a `close`, or if its peer is the process itself */
 export function validateClose(location: string, environment: Environment, isSelf: boolean): void {
+  if (environment.isAny) throw new ModelError(`${location}: ${doesNotApply(['it calls close'])}`);
   const reason = isSelf
     ? 'a process has no connection to itself. Pass a peer'
     : whyNoConnections(environment);

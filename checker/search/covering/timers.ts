@@ -30,7 +30,7 @@ function rejectingTimerReads<F extends AnyFunction>(run: F, model: ModelInstance
     let rejection: ModelError | undefined;
     const reject = (timer: string): never => {
       rejection = new ModelError(
-        doesNotApply(model, [`it reads timer "${timer}" with remaining or isRunning`]),
+        doesNotApply([`it reads timer "${timer}" with remaining or isRunning`], model),
       );
       throw rejection;
     };

@@ -11,7 +11,7 @@ const ANY = '--set=network=any';
 
 describe('a payment', () => {
   type Pay = { readonly kind: 'pay'; readonly key: number };
-  const { role, protocol, step, send } = vocabulary<Pay, 'client' | 'bank'>();
+  const { role, protocol, step, send, close } = vocabulary<Pay, 'client' | 'bank'>();
   const pay = (key: number) => step(key, send('bank', { kind: 'pay', key }));
   const bank = role<readonly number[]>({
     initial: () => [],
@@ -46,6 +46,15 @@ describe('a payment', () => {
     expect(text.trim()).toMatchInlineSnapshot(
       `"payment: network=any does not apply to this model, because role client has onDisconnect and the spec allows broken connections (disconnect=1). Keep the model and its faults, and check them without this network. If that search is too large, see the other remedies in docs/how-to/state-space-explosion.md."`,
     );
+    expect(code).toBe(2);
+  });
+
+  test('whose client closes its connection is not edited either', async () => {
+    const actions = { leave: (key: number) => key > 0 && step(0, close('bank')) };
+    const client = role<number>({ initial: () => pay(1), actions });
+    const payment = paymentBy(client, { network: 'fifo', connections: 'all' });
+    const { code, text } = await checkCommand(payment, ANY);
+    expect(text).toContain('does not apply to this model, because it calls close. Keep the model');
     expect(code).toBe(2);
   });
 
