@@ -13,10 +13,10 @@ import { guess, isWatched } from './watched-run.ts';
 /** Methods that people forget to call: `!votes.isEmpty` is always false. */
 export const MUST_BE_CALLED: ReadonlySet<string> = new Set(['isEmpty', 'first', 'last', 'count']);
 
-const LOOKUPS = /^(get|has|includes)$/;
+const LOOKUPS = new Set(['get', 'has', 'includes']);
 
 /** Methods that look for a member of a Set or a key of a Map. Arrays and Lists take only numbers there. */
-const KEY_LOOKUPS = /^(get|has|delete|remove)$/;
+const KEY_LOOKUPS = new Set(['get', 'has', 'delete', 'remove']);
 
 /** Methods that use the results of a callback. */
 const CALLBACK_METHODS = /^(some|every|filter\w*|find\w*|count|sortBy|groupBy|minBy|maxBy)$/;
@@ -41,14 +41,14 @@ export function findMisuse(
   method: string,
   first: unknown,
 ): (Misuse & { readonly intended?: unknown }) | undefined {
-  const id = typeof first === 'string' && LOOKUPS.test(method) && processNamed(receiver, first);
+  const id = typeof first === 'string' && LOOKUPS.has(method) && processNamed(receiver, first);
   if (id) {
     const kind = Map.isMap(receiver) ? 'a Map whose keys are' : 'a collection of';
     const what = `"${first}" from ${kind} process ids, not names`;
     return { what, remedy: 'Pass an id, or use some((one) => …).', intended: id };
   }
   // In a watched run, `plain-keys.ts` finds and corrects such a lookup.
-  if (!isWatched() && KEY_LOOKUPS.test(method) && (Array.isArray(first) || isPlain(first)))
+  if (!isWatched() && KEY_LOOKUPS.has(method) && (Array.isArray(first) || isPlain(first)))
     return {
       what: `${describeValue(first)} from a ${receiver.constructor.name}, which compares objects and arrays by identity`,
       remedy: `Write ${method}(value({ … })), or use a List instead of an array.`,

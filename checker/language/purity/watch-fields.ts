@@ -46,10 +46,19 @@ export function watchOwnFields<Value extends object>(
   return new Proxy<Value>(owner, { get });
 }
 
+// biome-ignore lint/complexity/noBannedTypes: this is what `typeof` narrows to
+type Method = Function;
+
+const HANDLER = Symbol('watched');
+
+/** The type is tested first, because comparing a string with a symbol is slow. */
+const isInternal = (name: string | symbol): boolean =>
+  typeof name === 'symbol' && (name === HANDLER || name === PROXY_TARGET || name === PEEK);
+
 class Watcher {
   readonly listener: FieldListener;
   readonly isDeep: boolean;
-  /** By each watched object and by its proxy. Null for an object that the function has made itself, which is not watched. */
+  /** By each watched object. Null for an object that the function has made itself, which is not watched. */
   readonly #handlers = new Map<unknown, Watched | null>();
   /** Whether a write to the input has been allowed to succeed. */
   hasWrites = false;
@@ -62,24 +71,32 @@ class Watcher {
   readonly watch = <Value>(value: Value): Value => {
     if (typeof value !== 'object' || value === null) return value;
     if (value instanceof ProcessId || isRising(value)) return value;
-    const known = this.#handlers.get(value);
+    const known = this.#handlerOf(value);
     const handler = known === undefined ? this.#add(value) : known;
     // The proxy behaves like the value.
     return handler ? (handler.proxy as Value) : value;
   };
 
+  /** A proxy is asked for its handler, because making it the key of a map is slow. */
+  #handlerOf(value: object): Watched | null | undefined {
+    const known = this.#handlers.get(value);
+    if (known !== undefined) return known;
+    const handler: unknown = memberOf(value, HANDLER);
+    return handler instanceof Watched && handler.isProxyOf(this, value) ? handler : undefined;
+  }
+
   #add(value: object): Watched | null {
     const type = watchedTypeOf(value);
     if (type.kind === 'other') return null;
     const handler = new Watched(value, type, this);
-    this.#handlers.set(value, handler).set(handler.proxy, handler);
+    this.#handlers.set(value, handler);
     return handler;
   }
 
   /** The value behind a proxy. @param isOwn whether any other object is exempt from being watched, like the accumulator of `reduce` */
   unwatch(value: unknown, isOwn = true): unknown {
     if (typeof value !== 'object' || value === null) return value;
-    const handler = this.#handlers.get(value);
+    const handler = this.#handlerOf(value);
     if (handler) return this.hasWrites ? this.#withWrites(value) : handler.value;
     if (isOwn) this.#handlers.set(value, null);
     return value;
@@ -88,7 +105,7 @@ class Watcher {
   readonly #withWrites = (original: unknown): unknown => {
     if (typeof original !== 'object' || original === null) return original;
     if (original instanceof ProcessId || isRising(original)) return original;
-    const value = this.#handlers.get(original)?.value ?? original;
+    const value = this.#handlerOf(original)?.value ?? original;
     return mapChildren(Reflect.get(value, PROXY_TARGET) ?? value, this.#withWrites);
   };
 }
@@ -114,27 +131,36 @@ class Watched implements ProxyHandler<object> {
     this.proxy = new Proxy(type.kind === 'array' ? [] : Object.create(type.prototype), this);
   }
 
+  isProxyOf(watcher: Watcher, proxy: object): boolean {
+    return watcher === this.#watcher && proxy === this.proxy;
+  }
+
   get(_: object, name: string | symbol): unknown {
     const { value } = this;
     const watcher = this.#watcher;
-    if (name === PROXY_TARGET) watcher.listener.onRead?.(value, name);
-    if (name === PROXY_TARGET || name === PEEK) {
-      const current = Object(watcher.unwatch(this.proxy));
-      return current[name] ?? current;
-    }
+    if (isInternal(name)) return this.#internal(name);
     if (this.#contents && Object.hasOwn(this.#contents, name))
       return watcher.watch(Reflect.get(this.#contents, name));
-    const member: unknown = Reflect.get(value, name, this.#receiverOf(name));
+    const receiver = this.#receiverOf(name);
+    const member = receiver === value ? memberOf(value, name) : Reflect.get(value, name, receiver);
     if (member === undefined && !(name in value)) return this.#readMissing(name);
     watcher.listener.onRead?.(value, name, member);
     if (typeof member === 'function')
-      return name === 'constructor' ? member : this.#method(String(name), member);
-    const isPrivate = typeof name === 'symbol' || (name[0] === '_' && this.#isImmutable);
+      return this.#simpleMethod(name, member, receiver) ?? this.#method(String(name), member);
+    const isPrivate = typeof name === 'symbol' || (this.#isImmutable && name[0] === '_');
     return isPrivate ? member : watcher.watch(member);
   }
 
+  #internal(name: string | symbol): unknown {
+    if (name === HANDLER) return this;
+    if (name === PROXY_TARGET) this.#watcher.listener.onRead?.(this.value, name);
+    const current = Object(this.#watcher.unwatch(this.proxy));
+    return current[name] ?? current;
+  }
+
   #receiverOf(name: string | symbol): object {
-    if (this.#type.runOnProxy.has(name)) return this.proxy;
+    const { runOnProxy } = this.#type;
+    if (runOnProxy.size > 0 && runOnProxy.has(name)) return this.proxy;
     const { isDeep, watch } = this.#watcher;
     if (!isDeep || isSeq(this.value)) return this.value;
     this.#withWatchedParts ??= mapChildren(this.value, watch);
@@ -168,8 +194,16 @@ class Watched implements ProxyHandler<object> {
     );
   }
 
-  // biome-ignore lint/complexity/noBannedTypes: this is what `typeof` narrows to
-  #method(name: string, method: Function): unknown {
+  /** The methods that cannot be misused, and return no part of the value. Immutable.js calls them for each comparison. */
+  #simpleMethod(name: string | symbol, method: Method, receiver: object): unknown {
+    if (typeof name === 'symbol') return undefined;
+    if (name === 'constructor' || method === Object.prototype.valueOf) return method;
+    if (name !== 'hashCode' && name !== 'equals') return undefined;
+    if (!this.#isImmutable || receiver !== this.value) return undefined;
+    return (other: unknown) => method.call(this.value, this.#watcher.unwatch(other));
+  }
+
+  #method(name: string, method: Method): unknown {
     const { value: owner } = this;
     const watcher = this.#watcher;
     const { listener, watch } = watcher;
@@ -269,7 +303,7 @@ class Watched implements ProxyHandler<object> {
     if (field.get) return { ...field, get: () => this.get(target, name), configurable: true };
     const value = this.#isImmutable
       ? this.get(target, name)
-      : this.#watcher.watch(Reflect.get(this.value, name));
+      : this.#watcher.watch(memberOf(this.value, name));
     // The only field that the target has is the length of an array.
     const configurable = !Object.hasOwn(target, name);
     return { value, enumerable: field.enumerable === true, writable: true, configurable };
@@ -312,6 +346,11 @@ class Watched implements ProxyHandler<object> {
     return write(this.value);
   }
 }
+
+/** Unlike `Reflect.get`, this read is cached by V8. */
+const memberOf = (owner: object, name: string | symbol): unknown =>
+  // Any object can be indexed.
+  (owner as Record<string | symbol, unknown>)[name];
 
 const isUnordered = (value: object): value is Collection<unknown, unknown> =>
   isCollection(value) && !isOrdered(value);
