@@ -31,6 +31,7 @@ test('arrays that are compared by identity', async () => {
       one result: {log [], disk []}
       another: nothing
     Equal values are not always the same object. If they are plain arrays or objects, compare their contents, or replace them with a List or a Record. If they are Immutable.js values, compare them with equals instead of ===, and keep plain arrays and objects out of them, because equals, includes and indexOf compare those by identity.
+    If the function changes a deep copy, make that copy with structuredClone. The copies of lodash's cloneDeep and Ramda's clone can hold equal parts as one object.
     "
   `);
   expect(code).toBe(2);

@@ -47,7 +47,7 @@ test('a step that the model cannot take is named', () => {
   expect(() => traceOf(configuration, impossible, finding)).toThrowErrorMatchingInlineSnapshot(
     `
     [ModelError: lock-server: step 1 (server: receives acquire from client-1) of a trace could not be replayed: it is not possible, because server can do nothing.
-    There are two possible causes. The model may be impure: look for hidden mutable state, such as a variable, a cache or a clock, and for objects that are compared with ===. Otherwise this is a bug in Holds, so please report it. To check a small scope without the fast engine, add --engine reference, or in a test the option engine: "reference".]
+    There are two possible causes. The model may be impure: look for hidden mutable state, such as a variable, a cache or a clock, and for objects that are compared with ===. Otherwise this is a bug in Holds, so please report it as docs/contributing.md in the folder of Holds describes. To check a small scope without the fast engine, add --engine reference, or in a test the option engine: "reference".]
   `,
   );
 });
@@ -62,7 +62,7 @@ test('a step that leads to another state is named', () => {
       from: {server {queue [], token 0}, client-1 {at idle, token 0}, client-2 {at idle, token 0}, network [], faults {loss 0, duplication 0, crash 0, restart 0}, history {}}
       found: {server {queue [], token 0}, client-1 {at idle, token 0}, client-2 {at idle, token 0}, network [], faults {loss 0, duplication 0, crash 0, restart 0}, history {}}
       now: {server {queue [], token 0}, client-1 {at waiting, token 0}, client-2 {at idle, token 0}, network [{from client-1, to server, message {kind acquire}}], faults {loss 0, duplication 0, crash 0, restart 0}, history {}}
-    There are two possible causes. The model may be impure: look for hidden mutable state, such as a variable, a cache or a clock, and for objects that are compared with ===. Otherwise this is a bug in Holds, so please report it. To check a small scope without the fast engine, add --engine reference, or in a test the option engine: "reference".]
+    There are two possible causes. The model may be impure: look for hidden mutable state, such as a variable, a cache or a clock, and for objects that are compared with ===. Otherwise this is a bug in Holds, so please report it as docs/contributing.md in the folder of Holds describes. To check a small scope without the fast engine, add --engine reference, or in a test the option engine: "reference".]
   `,
   );
   expect(() =>
