@@ -25,7 +25,8 @@ function partitionKind(kind: Exclude<Partitions, 'both'>): FaultSetting {
   };
   return {
     noun: `${kind} partitions`,
-    set: { partitions: kind },
+    // One of these two kinds alone would replace the other.
+    set: { partitions: kind === 'single-link' ? kind : 'both' },
     appliesTo: (scope) =>
       hasPartitions(scope) && scope.model.processes.length >= (kind === 'single-link' ? 3 : 2),
     isAllowedIn: (scope) => hasPartitions(scope) && kindsIn(scope).includes(kind),

@@ -30,7 +30,8 @@ test('a spec is searched in all its scopes but the deep one', async () => {
   expect(out).toContain('discard: a message is dropped because its receiver is down');
   expect(out).toContain('1 of 2 rules returned more than one value');
   expect(out).toContain('[constant-rule: isPolite]');
-  expect(out).not.toContain('wave');
+  // It is an assumption, not an action that was never taken.
+  expect(out.match(/.*wave.*/g)).toEqual([expect.stringContaining('leaves out the action wave')]);
 });
 
 test('--scope searches one scope, where a missing witness is no failure', async () => {

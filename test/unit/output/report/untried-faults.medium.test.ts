@@ -69,7 +69,7 @@ test.each<[Spec['scopes'], string, string, number]>([
   [
     { rough: { ...common, tornWrite: 0, diskLoss: 1 }, deep: { ...reboot, tornWrite: 1 } },
     'partitions=one-way. Skipped: tornWrite, 1 deep scope (--all)',
-    '--set partitions=one-way',
+    '--set partitions=both',
     0,
   ],
   [{ any: { network: 'any', ...reboot } }, 'diskLoss, tornWrite', '--set diskLoss=1', 0],
