@@ -18,8 +18,10 @@ const proofs = saved.flatMap(({ spec, scopes }) =>
   ),
 );
 
-/** The invariants that need a backward refutation, or read more than two processes. */
+/** The invariants that need a backward refutation, or read more than two local states, such as whether a process is up. */
 const UNCONFIRMED: Readonly<Record<string, readonly string[]>> = {
+  'raft-membership': ['a leader commits its log once majorities have acknowledged it'],
+  'raft-one-server': ['a leader commits its log once majorities have acknowledged it'],
   'raft-snapshots': ['followers have the entries that their leader counts as replicated'],
 };
 
