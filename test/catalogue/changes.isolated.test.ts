@@ -3,6 +3,7 @@ import { execFileSync } from 'node:child_process';
 import { readFileSync, writeFileSync } from 'node:fs';
 import { join, resolve } from 'node:path';
 import { expect, test } from 'vitest';
+import { started } from '../unit/commands/cli/started.ts';
 import { CLASSICS, checkIn, copyOfCatalogue, deleteLemmas } from './edited-catalogue.ts';
 
 test.each([
@@ -67,6 +68,13 @@ test('a last agent, which never prepares, refines transaction commit', async () 
   expect(properties).toContainEqual(
     expect.objectContaining({ name: 'it does only what transaction commit does', status: 'holds' }),
   );
+});
+
+test('if a proposer is stuck without its timeout, the report says that the spec leaves it out', async () => {
+  const project = copyOfCatalogue('paxos-accept-to-promisers');
+  const { code, out } = await started(['paxos-progress', '--workers=1'], 'check', {}, project);
+  expect(out).toContain('The spec leaves out the action abandon.');
+  expect(code).toBe(1);
 });
 
 test('the example of the manual is that release', () => {
