@@ -7,6 +7,6 @@ function namer(kind: string): (name: string) => string {
   return (name) => getOrCreate(names, name, () => `${kind} "${name}"`);
 }
 
-export const nameOfAction = namer('action');
-export const nameOfTimer = namer('timer');
-export const nameOfHandler = namer('handler');
+export const describeRoleAction = namer('action');
+export const describeRoleTimer = namer('timer');
+export const describeRoleHandler = namer('handler');
