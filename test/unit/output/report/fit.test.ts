@@ -19,7 +19,7 @@ test.each([
   ['room --max-depth 1', /^ {2}INCONCLUSIVE/],
   ['room --all', /--update$/],
   ['--help', /interrupted$/],
-  ['', /^ {6}\w.*time,$/],
+  ['', /^To check one: npm run check room$/],
 ])('check %s fits 80 columns', async (line, ending) => {
   const lines = stripVTControlCharacters((await check(line, 80)).out)
     .trimEnd()
