@@ -18,11 +18,18 @@ const proofs = saved.flatMap(({ spec, scopes }) =>
   ),
 );
 
-/** The invariants that need a backward refutation, or read more than two local states, such as whether a process is up. */
+const READS_IS_UP = 'a leader commits its log once majorities have acknowledged it';
+
+/** By spec and scope, the invariants that need a backward refutation, or read more than two local states and the history. */
 const UNCONFIRMED: Readonly<Record<string, readonly string[]>> = {
-  'raft-membership': ['a leader commits its log once majorities have acknowledged it'],
-  'raft-one-server': ['a leader commits its log once majorities have acknowledged it'],
-  'raft-snapshots': ['followers have the entries that their leader counts as replicated'],
+  'raft-membership: two of three members leave, under any network': [READS_IS_UP],
+  'raft-membership: any network': ['leaders have every committed entry', READS_IS_UP],
+  'raft-membership: deep any network': ['leaders have every committed entry', READS_IS_UP],
+  'raft-one-server: any network': [READS_IS_UP],
+  'raft-one-server: deep any network': [READS_IS_UP],
+  'raft-snapshots: any network': [
+    'followers have the entries that their leader counts as replicated',
+  ],
 };
 
 test.each(proofs)(
@@ -36,7 +43,7 @@ test.each(proofs)(
     expect(certificate.cells).toHaveLength(cells);
     expect(checkCertificate(configuration, certificate)).toHaveProperty(
       'unconfirmed',
-      UNCONFIRMED[spec] ?? [],
+      UNCONFIRMED[`${spec}: ${scope}`] ?? [],
     );
   },
 );
