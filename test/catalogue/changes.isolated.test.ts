@@ -53,7 +53,7 @@ test('a release that frees any holder violates Exclusive grants, without the lem
   });
 });
 
-test('an end record breaks a lemma, but no guarantee', async () => {
+test('an end record breaks a lemma, but no guarantee', { tags: ['full'] }, async () => {
   const project = copyOfCatalogue('two-phase-commit-end-record');
   const check = () => checkIn(project, 'two-phase-commit', 'each fault once');
   expect((await check()).violated).toEqual(['the coordinator never changes its decision']);
@@ -70,7 +70,9 @@ test('a last agent, which never prepares, refines transaction commit', async () 
   );
 });
 
-test('if a proposer is stuck without its timeout, the report says that the spec leaves it out', async () => {
+test('if a proposer is stuck without its timeout, the report says that the spec leaves it out', {
+  tags: ['full'],
+}, async () => {
   const project = copyOfCatalogue('paxos-accept-to-promisers');
   const { code, out } = await started(['paxos-progress', '--workers=1'], 'check', {}, project);
   expect(out).toContain('The spec leaves out the action abandon.');
