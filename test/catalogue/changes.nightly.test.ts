@@ -47,6 +47,7 @@ test.each([
   ],
   ['membership-first-configuration', 'raft-membership', 'leaders have every committed entry'],
   ['membership-first-configuration', 'raft-one-server', 'leaders have every committed entry'],
+  ['membership-empty-log-forgets', 'raft-one-server', 'at most one server leads in a term'],
   [
     'quorum-unsaved-write-back',
     'quorum',
