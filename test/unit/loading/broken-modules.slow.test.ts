@@ -34,7 +34,10 @@ test('each module that cannot be loaded is reported with its error, and the othe
   symlinkSync('nowhere.ts', join(project, 'specs/link.ts'));
   writeFileSync(join(project, 'package.json'), '{ "type": "module" }');
   const { code, out, err } = await started([], 'check', {}, project);
-  expect({ code, out }).toEqual({ code: 2, out: 'door  a door\n' });
+  expect({ code, out }).toEqual({
+    code: 2,
+    out: 'door  a door\n\nTo check one: npm run check door\n',
+  });
   expect(err.replaceAll(project, '').replaceAll(/"\S*checker/g, '"checker')).toMatchInlineSnapshot(`
     "Skipped: specs/awaits.ts could not be loaded: a top-level await waits for a promise that never settles.
     Skipped: specs/equals.ts could not be loaded: Comparison using the "===" operator here is always false. A new object is never identical to another one, so compare its fields instead

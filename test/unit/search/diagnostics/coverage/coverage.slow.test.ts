@@ -19,7 +19,7 @@ const expected = lines.flatMap((text, at) => {
 async function findingsWith(...options: readonly string[]): Promise<readonly string[]> {
   const { code, out } = await started([FILE, '--format', 'json', ...options]);
   expect(code).toBe(0);
-  expect(out).toContain('a scope that reaches it, perhaps with more processes.');
+  expect(out).toContain('a scope that reaches it, perhaps with more processes or faults.');
   const reports: readonly { readonly diagnostics: readonly Diagnostic[] }[] = JSON.parse(
     `[${out.replaceAll('\n}\n{', '},{')}]`,
   );
