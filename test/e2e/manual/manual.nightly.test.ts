@@ -163,7 +163,11 @@ async function expectToRun(command: Command, project: string): Promise<void> {
   else expect([...codesOf(command), ...(isInClone ? [3] : [])], out + err).toContain(code);
 }
 
+/** Its commands are the suites of tests, including this one, and the steps of a release. */
+const FOR_CONTRIBUTORS = 'docs/contributing.md';
+
 for (const [page, text] of pages) {
+  if (page === FOR_CONTRIBUTORS) continue;
   for (const command of commandsOf(text)) {
     test(`${page}: ${command.line}`, async ({ skip }) => {
       const [, reason] = SKIPPED.find(([pattern]) => pattern.test(command.line)) ?? [];
