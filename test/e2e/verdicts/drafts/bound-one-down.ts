@@ -1,0 +1,27 @@
+// A correct model, whose bound states an assumption: at most one disk has failed at a time.
+import { atMostOverall, behaviour, forEach, invariant, spec, system } from 'holds';
+
+const disks = [0, 1];
+const mirror = system({
+  name: 'one-down',
+  define: () =>
+    behaviour(
+      { hasData: [true, true] },
+      {
+        fail: forEach(
+          disks,
+          (s, d) => s.hasData[d] === true && { hasData: s.hasData.with(d, false) },
+        ),
+        rebuild: forEach(
+          disks,
+          (s, d) => !s.hasData[d] && { hasData: s.hasData.with(d, s.hasData[1 - d]!) },
+        ),
+      },
+    ),
+});
+
+export const mirrorSpec = spec(mirror, {
+  about: 'a mirror survives one failure at a time',
+  bounds: { failed: atMostOverall(1, ({ hasData }) => hasData.filter((one) => !one).length) },
+  properties: [invariant('the data survives', ({ hasData }) => hasData.includes(true))],
+});

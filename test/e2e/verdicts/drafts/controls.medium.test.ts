@@ -1,0 +1,27 @@
+// Results that an obvious remedy for a neighbouring fault would break.
+
+import { expect, test } from 'vitest';
+import { check } from '../../../../checker/commands/library/check.ts';
+import { checkCommand } from '../../../unit/commands/cli/fake-io.ts';
+import { mirrorSpec } from './bound-one-down.ts';
+import { checkpoints } from './pointer-not-durable.ts';
+import { poolSpec } from './variant-blocks-a-witness.ts';
+
+test('a volatile field in writeOrder does not give a pass', async () => {
+  const { code, text } = await checkCommand(checkpoints, '--strict');
+  expect(text).not.toContain('HOLDS');
+  expect(code).toBe(2);
+  await expect(check(checkpoints)).rejects.toThrow('pointer');
+});
+
+test('a variant that blocks a witness in every scope is caught, although it also violates liveness', async () => {
+  const { text } = await checkCommand(poolSpec, '--variant=never-grants');
+  expect(text).toMatch(/unreachable.*as expected/i);
+  expect(text).not.toContain('NOT as expected');
+  expect((await checkCommand(poolSpec, '--all', '--update')).code).toBe(0);
+  expect((await checkCommand(poolSpec, '--strict')).text).toContain('1 planted bug caught');
+});
+
+test('a bound that states an assumption holds', async () => {
+  expect((await checkCommand(mirrorSpec)).code).toBe(0);
+});
