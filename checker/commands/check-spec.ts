@@ -4,6 +4,7 @@ import { sumOf } from '../language/collections.ts';
 import type { Configuration } from '../language/spec/configuration.ts';
 import type { CheckReport } from '../output/report/outcome.ts';
 import { checkConfiguration } from '../search/check.ts';
+import { isRequested } from '../search/engine/purposes.ts';
 import {
   type CheckResult,
   RESULT_NOT_NEEDED,
@@ -17,6 +18,7 @@ import { limitsAfter } from '../search/limits/stopwatch.ts';
 import { violates } from '../search/results/combined-result.ts';
 import { combineScopeResults } from '../search/results/scope-results.ts';
 import { startAll } from './batch.ts';
+import { validateDurability } from './broken-variants.ts';
 import { excuseUnusedCode, refuteVacuity, type VariantSource } from './caught-variants.ts';
 
 /** `strategy`, `seed` and `limits.states` default to the search that the variant declares. The limits apply to all scopes together. */
@@ -71,6 +73,7 @@ export async function checkSpec(
     results.push(result);
     if (isCutShort(result) || (!keepGoing && violates(result, expected))) break;
   }
+  await validatePass(configurations, results, { ...options, variants });
   const deadline = new Deadline(remainingLimits(limits, results).seconds, signal);
   const tested = await withVariantEvidence(configurations, results, { ...options, variants });
   const combined = await combineScopeResults(configurations, tested, {
@@ -92,6 +95,17 @@ export async function checkSpec(
     declaredLimit,
     seed,
   };
+}
+
+/** Raises the errors that wait for a pass. A search that serves another has none, because the check as a whole may find a violation. */
+async function validatePass(
+  configurations: readonly Configuration[],
+  results: readonly CheckResult[],
+  options: SpecCheckOptions,
+): Promise<void> {
+  const isPass = results.every((result) => result.complete && !violates(result));
+  if (isPass && isRequested(options))
+    await validateDurability(configurations, options.variants?.spec);
 }
 
 const isCutShort = ({ complete, outcome }: CheckResult): boolean =>
