@@ -1,0 +1,65 @@
+/** Asks the compiler for the text that an editor shows for each field of a spec, each fault and each setting. */
+
+import { resolve } from 'node:path';
+import type { Node } from 'typescript/unstable/ast';
+import { isObjectLiteralExpression, isPropertyAssignment } from 'typescript/unstable/ast/is';
+import { API } from 'typescript/unstable/sync';
+import { afterAll, expect, test } from 'vitest';
+import { ENVIRONMENT_PARAMETERS } from '../../../../checker/language/spec/environment.ts';
+import { FAULTS } from '../../../../checker/language/spec/faults.ts';
+
+const SOURCE = `
+  import { spec, vocabulary } from 'holds';
+
+  const { protocol, role } = vocabulary<never, 'node'>();
+  const node = role({ initial: () => ({ term: 0 }) });
+  const nodes = protocol({ name: 'nodes', roles: () => ({ node: { count: 1, role: node } }) });
+  const common = { about: '', properties: [] };
+
+  spec(nodes, { ...common, faults: {}, scopes: { protocol: {} }, variants: { variant: { violates: '', set: {} } } });
+`;
+
+const [CONFIG, FILE] = [resolve('hovered.json'), resolve('hovered.ts')];
+const files = new Map([
+  [CONFIG, JSON.stringify({ extends: './tsconfig.json', include: [], files: [FILE] })],
+  [FILE, SOURCE],
+]);
+const api = new API({
+  fs: {
+    readFile: (path) => files.get(resolve(path)),
+    fileExists: (path) => files.has(resolve(path)) || undefined,
+  },
+});
+afterAll(() => api.close());
+const { checker, program } = api.updateSnapshot({ openProjects: [CONFIG] }).getProjects()[0]!;
+
+/** The first property with this name, below a node. */
+const findProperty = (node: Node, name: string): Node | undefined =>
+  isPropertyAssignment(node) && node.name.getText() === name
+    ? node
+    : node.forEachChild((child) => findProperty(child, name));
+
+/** The hover text of each field that an editor offers inside an object literal. */
+function hoverTextsIn(literal: Node | undefined): ReadonlyMap<string, string> {
+  const type = literal && isObjectLiteralExpression(literal) && checker.getContextualType(literal);
+  const fields = type ? checker.getPropertiesOfType(checker.getNonNullableType(type)!) : [];
+  return new Map(fields.map((field) => [field.name, field.getDocumentationComment(checker)]));
+}
+
+const property = (name: string) => findProperty(program.getSourceFile(FILE)!, name);
+const valueOf = (name: string) =>
+  property(name)?.forEachChild((child) => (isObjectLiteralExpression(child) ? child : undefined));
+
+const SETTINGS = [...ENVIRONMENT_PARAMETERS.keys(), 'rising', 'timeouts'];
+
+test.each([
+  ['a spec', property('faults')?.parent, ['about', 'faults', 'network', 'scopes']],
+  ['the faults of a spec', valueOf('faults'), FAULTS],
+  ['a scope of a protocol', valueOf('protocol'), SETTINGS],
+  ['a variant', valueOf('variant'), ['violates', 'set']],
+  ['the settings of a variant', valueOf('set'), SETTINGS],
+])('every field has a hover text in %s', (_, literal, known) => {
+  const texts = hoverTextsIn(literal);
+  const names = new Set([...known, ...texts.keys()]);
+  expect([...names].filter((name) => !texts.get(name))).toEqual([]);
+});
