@@ -1,5 +1,5 @@
 import { Map } from 'immutable';
-import { behaviour, invariant, processes, spec, system } from '../../../../checker/index.ts';
+import { behaviour, invariant, processes, spec, system } from '../../../../../checker/index.ts';
 
 const replicas = processes('p', 3);
 

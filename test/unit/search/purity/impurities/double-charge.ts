@@ -1,5 +1,5 @@
 import { Set as ImmutableSet } from 'immutable';
-import { behaviour, invariant, spec, system } from '../../../../checker/index.ts';
+import { behaviour, invariant, spec, system } from '../../../../../checker/index.ts';
 
 const ORDERS = [0, 1, 2, 3];
 const [SENT, CHARGED, ACKED] = [3, 4, 5];

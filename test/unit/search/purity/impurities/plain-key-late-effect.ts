@@ -1,5 +1,5 @@
 import { List, Set } from 'immutable';
-import { behaviour, invariant, spec, system } from '../../../../checker/index.ts';
+import { behaviour, invariant, spec, system } from '../../../../../checker/index.ts';
 
 const grid = system({
   name: 'plain-key-late-effect',

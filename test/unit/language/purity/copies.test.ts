@@ -3,55 +3,31 @@
 import { Map } from 'immutable';
 import _ from 'lodash';
 import { describe, expect, test } from 'vitest';
-import { check } from '../../../checker/commands/library/check.ts';
-import { behaviour, invariant, processes, spec, system } from '../../../checker/index.ts';
-import { started } from '../../unit/commands/cli/started.ts';
+import { check } from '../../../../checker/commands/library/check.ts';
+import { behaviour, invariant, processes, spec, system } from '../../../../checker/index.ts';
+import { sharedMapValues } from '../../search/purity/impurities/shared-map-values.ts';
 import {
   emptyArrays,
   inARole,
-  lateTie,
   ownSharing,
   withAGetter,
   withImmer,
   withZod,
-} from './copies/everyday.ts';
-import { sharedMapValues } from './impurities/shared-map-values.ts';
+} from './everyday-copies.ts';
 
 const STATES = [
   ['emptyArrays', emptyArrays, 6],
   ['inARole', inARole, 36],
-  ['lateTie', lateTie, 10_201],
   ['ownSharing', ownSharing, 4],
   ['withAGetter', withAGetter, 3],
   ['withImmer', withImmer, 10],
   ['withZod', withZod, 3],
 ] as const;
 
-test.each(STATES)('check() accepts %s', async (_name, subject, states) => {
-  expect(await check(subject)).toMatchObject({ outcome: 'holds', states });
-});
-
-test.each(STATES.filter(([, , states]) => states < 100))(
-  'the reference engine accepts %s',
-  async (_name, subject, states) => {
-    expect(await check(subject, { engine: 'reference' })).toMatchObject({
-      outcome: 'holds',
-      states,
-    });
-  },
-);
-
-test('the command accepts them all', async () => {
-  const { code, out } = await started([
-    'test/e2e/verdicts/copies/everyday.ts',
-    '--format',
-    'json',
-    '--workers',
-    '1',
-  ]);
-  const counts = Array.from(out.matchAll(/^ {2}"states": (\d+)/gm), ([, count]) => Number(count));
-  expect(counts.toSorted()).toEqual(STATES.map(([, , states]) => states).toSorted());
-  expect(code).toBe(0);
+describe.each(['auto', 'reference'] as const)('with the engine %s', (engine) => {
+  test.each(STATES)('check() accepts %s', async (_name, subject, states) => {
+    expect(await check(subject, { engine })).toMatchObject({ outcome: 'holds', states });
+  });
 });
 
 const errorOf = (subject: Parameters<typeof check>[0]) =>

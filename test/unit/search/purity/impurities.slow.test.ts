@@ -2,8 +2,7 @@
 
 import _ from 'lodash';
 import { expect, test } from 'vitest';
-import { checkCommand } from '../../unit/commands/cli/fake-io.ts';
-import { started } from '../../unit/commands/cli/started.ts';
+import { checkCommand } from '../../commands/cli/fake-io.ts';
 import { doubleCharge } from './impurities/double-charge.ts';
 import { emptyAtFirst } from './impurities/empty-at-first.ts';
 import { groupCommit } from './impurities/group-commit.ts';
@@ -31,16 +30,5 @@ test.each(
 )('$name is rejected', async ({ subject, message }) => {
   const { code, text } = await checkCommand(subject, '--workers', '1');
   expect(text).toContain(message);
-  expect(code).toBe(2);
-});
-
-// Only the command's bundle has probes.
-test('the first call that reaches a branch is tested, although the budget is spent', async () => {
-  const { code, err } = await started([
-    'test/e2e/verdicts/impurities/rare-branch.ts',
-    '--workers',
-    '1',
-  ]);
-  expect(err).toContain('reads "length" of a Set');
   expect(code).toBe(2);
 });

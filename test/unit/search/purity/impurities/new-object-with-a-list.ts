@@ -1,5 +1,5 @@
 import { List } from 'immutable';
-import { behaviour, invariant, spec, system } from '../../../../checker/index.ts';
+import { behaviour, invariant, spec, system } from '../../../../../checker/index.ts';
 
 const entry = () => ({ a: List([{ b: 1 }]) });
 

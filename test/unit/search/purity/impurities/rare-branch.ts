@@ -1,5 +1,5 @@
 import { Set } from 'immutable';
-import { behaviour, invariant, spec, system } from '../../../../checker/index.ts';
+import { behaviour, invariant, spec, system } from '../../../../../checker/index.ts';
 
 const LAST = 200_000;
 

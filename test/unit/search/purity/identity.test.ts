@@ -16,10 +16,10 @@ import {
   system,
   value,
   vocabulary,
-} from '../../../checker/index.ts';
-import { configure } from '../../../checker/language/spec/configuration.ts';
-import { checkConfiguration } from '../../../checker/search/check.ts';
-import { searching } from '../../oracles/reference/agreement.ts';
+} from '../../../../checker/index.ts';
+import { configure } from '../../../../checker/language/spec/configuration.ts';
+import { checkConfiguration } from '../../../../checker/search/check.ts';
+import { searching } from '../../../oracles/reference/agreement.ts';
 
 const { role, protocol, step } = vocabulary<{ readonly kind: 'never' }, 'node'>();
 

@@ -1,5 +1,5 @@
 import { Set } from 'immutable';
-import { behaviour, invariant, spec, system } from '../../../../checker/index.ts';
+import { behaviour, invariant, spec, system } from '../../../../../checker/index.ts';
 import { copyRow, isCopied, UNCOPIED } from './shards.ts';
 
 const ROWS = 9;

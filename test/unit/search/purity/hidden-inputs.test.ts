@@ -8,10 +8,10 @@ import {
   spec,
   system,
   vocabulary,
-} from '../../../checker/index.ts';
-import { configure } from '../../../checker/language/spec/configuration.ts';
-import { checkConfiguration } from '../../../checker/search/check.ts';
-import { searching } from '../../oracles/reference/agreement.ts';
+} from '../../../../checker/index.ts';
+import { configure } from '../../../../checker/language/spec/configuration.ts';
+import { checkConfiguration } from '../../../../checker/search/check.ts';
+import { searching } from '../../../oracles/reference/agreement.ts';
 
 /** Calls a function, and returns 0 if it throws. */
 function orZero(ask: () => number): number {

@@ -1,5 +1,5 @@
 import { Record } from 'immutable';
-import { behaviour, invariant, spec, system } from '../../../../checker/index.ts';
+import { behaviour, invariant, spec, system } from '../../../../../checker/index.ts';
 import { copyRow, UNCOPIED } from './shards.ts';
 
 const ROWS = 34;
