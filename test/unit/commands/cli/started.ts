@@ -1,4 +1,5 @@
 import { type ChildProcess, spawn } from 'node:child_process';
+import { setMaxListeners } from 'node:events';
 import { mkdtempSync, rmSync, symlinkSync, writeFileSync } from 'node:fs';
 import { tmpdir } from 'node:os';
 import { join, resolve } from 'node:path';
@@ -74,9 +75,10 @@ export function started(
 
 /** Collects the output of a process until it ends. If the test times out first, the process is killed, so that it does not slow down the others. */
 export function ended(child: ChildProcess, meanwhile: Meanwhile = () => {}): Promise<Ended> {
-  TestRunner.getCurrentTest()?.context.signal.addEventListener('abort', () =>
-    child.kill('SIGKILL'),
-  );
+  const signal = TestRunner.getCurrentTest()?.context.signal;
+  // A test may run any number of processes, so many listeners are no sign of a leak.
+  if (signal) setMaxListeners(0, signal);
+  signal?.addEventListener('abort', () => child.kill('SIGKILL'));
   const said = { out: '', err: '' };
   for (const [name, stream] of [['out', child.stdout] as const, ['err', child.stderr] as const])
     stream?.on('data', (data) => {
