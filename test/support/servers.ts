@@ -1,10 +1,10 @@
 // The PostgreSQL and Redis servers that tests start for themselves.
 import { type ChildProcess, execFileSync, spawn, spawnSync } from 'node:child_process';
 import { once } from 'node:events';
-import { chownSync, mkdtempSync, readdirSync, rmSync } from 'node:fs';
+import { chownSync, existsSync, mkdtempSync, readdirSync, rmSync } from 'node:fs';
 import { createServer } from 'node:net';
 import { tmpdir } from 'node:os';
-import { join } from 'node:path';
+import { delimiter, join } from 'node:path';
 import { setTimeout } from 'node:timers/promises';
 import { PREFIX } from '../../checker/commands/queue/job.ts';
 import { missingProgram } from './missing-program.ts';
@@ -12,16 +12,13 @@ import { missingProgram } from './missing-program.ts';
 /** Debian has the programs of the server in a folder for each version, which is not on the path. */
 const VERSIONS = '/usr/lib/postgresql';
 
-const programs = (): string | undefined => {
-  try {
-    const [newest] = readdirSync(VERSIONS).sort((one, other) => Number(other) - Number(one));
-    return newest && join(VERSIONS, newest, 'bin');
-  } catch {
-    return undefined;
-  }
-};
-
-const folderOfPrograms = programs();
+/** The folder of the newest such version that has a server, or else the first on the path. `.ci/run` looks in the same places. */
+const folderOfPrograms = [
+  ...(existsSync(VERSIONS) ? readdirSync(VERSIONS) : [])
+    .sort((one, other) => Number(other) - Number(one))
+    .map((version) => join(VERSIONS, version, 'bin')),
+  ...(process.env['PATH'] ?? '').split(delimiter),
+].find((folder) => existsSync(join(folder, 'postgres')));
 
 /** Why tests with PostgreSQL are skipped; undefined if they are not. */
 export const missingPostgres: string | undefined =
