@@ -1,6 +1,7 @@
 /** Says which steps a liveness counterexample leaves out. Only the user knows whether the real system is fair to them. */
 
 import { groupBy } from '../../../language/collections.ts';
+import { joinNames } from '../../../language/values/format.ts';
 import type { CheckResult, PropertyResult } from '../../../search/engine/result.ts';
 import type { UnfairStep } from '../../../search/trace/unfair-steps.ts';
 import { manualPage } from '../command-line.ts';
@@ -11,7 +12,7 @@ const HEADINGS = {
 };
 
 export function explainFairness(
-  { unfairSteps = [], isStuck, isGoalUnreachable }: PropertyResult,
+  { unfairSteps = [], otherUnfairTerms, isStuck, isGoalUnreachable }: PropertyResult,
   { diagnostics }: CheckResult,
 ): readonly string[] {
   // That finding already explains why a task cannot continue.
@@ -27,6 +28,11 @@ export function explainFairness(
       groupBy(unfairSteps, ({ strength }) => strength),
       ([strength, steps]) => `${HEADINGS[strength]}: ${steps.map(describeStep).join(', ')}.`,
     ),
+    ...(otherUnfairTerms
+      ? [
+          `A tick waits for all messages and due timers, so time can also stop without fairness for ${joinNames(otherUnfairTerms, 'conjunction', Infinity)}.`,
+        ]
+      : []),
     `If the real system guarantees such a step, add it to the property's fairness. Otherwise, the violation is real. See ${manualPage('reference/api-liveness-and-fairness')}#missing-fairness.`,
   ];
 }
