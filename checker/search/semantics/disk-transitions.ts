@@ -38,7 +38,10 @@ export function tornWrites(
           local: afterWrites(before.local, after.local, writes),
           timers: writes.unwritten.length === 0 ? after.timers : before.timers,
           inbox: before.inbox.filter((other) => envelopeOf(other) !== envelope),
-        }),
+        }).map((torn) => ({
+          ...torn,
+          step: torn.step && { ...torn.step, written: writes.written },
+        })),
       )
       .map((successor) => ({ ...successor, interrupted, choice, ...(envelope && { envelope }) }));
   });

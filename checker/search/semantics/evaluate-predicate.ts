@@ -17,10 +17,11 @@ import type {
 } from '../../language/property/property.ts';
 import { canonicalJson } from '../../language/values/canonical.ts';
 import { describeChanges } from '../../language/values/describe-changes.ts';
+import { resetsOf, withResets } from '../../language/values/describe-crash.ts';
 import { checkInitialRefinement, checkStepRefinement } from './abstract-step.ts';
 import { describeWaiting } from './deadlock-reason.ts';
 import { formatReads } from './read-tracker.ts';
-import type { StateView } from './state-view.ts';
+import { nameInReason, type StateView } from './state-view.ts';
 
 export type { ProcessStep };
 
@@ -114,6 +115,8 @@ export function formatViolatingState(
 /** A predicate applied to one process, one pair or the whole state: the names of the processes, the state that it read, and the verdict. */
 export interface PredicateCase {
   readonly label: string;
+  /** The label with a mark on each process that is down. Absent if the label is empty. */
+  readonly markedLabel?: string;
   readonly detail: string;
   readonly verdict: Verdict;
 }
@@ -128,7 +131,7 @@ function firstCase(
     if ((verdict === true) !== expected) continue;
     const { label } = result;
     if (verdict instanceof Because)
-      return label === '' ? verdict.reason : `${label}: ${verdict.reason}`;
+      return label === '' ? verdict.reason : `${result.markedLabel}: ${verdict.reason}`;
     if (label !== '') return result.detail;
     return `the condition is ${expected} with ${result.detail}`;
   }
@@ -168,7 +171,7 @@ export function casesOf(predicate: Predicate, input: PredicateInput): Iterable<P
     case 'pair':
       return casesOfPairs(predicate, state);
     case 'step':
-      return step?.role === predicate.role ? [caseOfStep(predicate, step)] : [];
+      return step?.role === predicate.role ? [caseOfStep(predicate, step, state)] : [];
   }
 }
 
@@ -202,6 +205,9 @@ function* casesOfEach({ role, holds }: EachProcess<Subject>, state: StateView) {
       get label() {
         return `${self}`;
       },
+      get markedLabel() {
+        return nameInReason(state, self);
+      },
       get detail() {
         return formatReads(state, (_, trackedWorld, track) =>
           holds(track(self, local), { self, world: trackedWorld }),
@@ -221,6 +227,9 @@ function* casesOfPairs({ role, holds }: EachPair<Subject>, state: StateView) {
         get label() {
           return `${first} and ${second}`;
         },
+        get markedLabel() {
+          return `${nameInReason(state, first)} and ${nameInReason(state, second)}`;
+        },
         get detail() {
           return formatReads(state, (_, trackedWorld, track) =>
             holds(track(first, firstLocal), track(second, secondLocal), {
@@ -238,14 +247,19 @@ function* casesOfPairs({ role, holds }: EachPair<Subject>, state: StateView) {
 
 function caseOfStep(
   { holds }: EachStep<Subject>,
-  { self, kind, before, after }: ProcessStep,
+  { self, kind, before, after, written }: ProcessStep,
+  state: StateView,
 ): PredicateCase {
   return {
     label: `${self}`,
-    // Lazy, because it is slow.
+    // Lazy, because they are slow.
+    get markedLabel() {
+      return nameInReason(state, self);
+    },
     get detail() {
-      const changes = describeChanges(canonicalJson(before), canonicalJson(after)).join(', ');
-      return `${self}: ${changes}`;
+      const [old, now] = [canonicalJson(before), canonicalJson(after)];
+      const resets = kind === 'crash' ? resetsOf(old, now, written) : [];
+      return `${this.markedLabel}: ${withResets(describeChanges(old, now), resets).join(', ')}`;
     },
     verdict: holds(before, after, { self, kind }),
   };

@@ -15,6 +15,20 @@ export interface StateView {
   processSummaries(): readonly ProcessSummary[];
 }
 
+const DOWN = ' (down)';
+
+/** The name of a process in a reason. One that is down is marked, because its volatile fields have only their initial values. */
+export const nameInReason = (state: StateView, name: string | ProcessId): string =>
+  state
+    .processSummaries()
+    .some(({ process, status }) => status === 'down' && `${process}` === `${name}`)
+    ? `${name}${DOWN}`
+    : `${name}`;
+
+/** Whether two reasons differ at most in the processes that are down. */
+export const isSameReason = (a: string, b: string): boolean =>
+  a.replaceAll(DOWN, '') === b.replaceAll(DOWN, '');
+
 /** The status of a process, and the kinds of messages that it handles. */
 export interface ProcessSummary {
   readonly process: ProcessId;

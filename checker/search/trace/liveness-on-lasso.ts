@@ -98,9 +98,12 @@ export const describePosition = (state: number): string =>
   state === 0 ? 'at the start' : `after step ${state}`;
 
 /** The process, and the author's reason (a `Because`) or else its state. */
-function describeCase({ label, detail, verdict }: PredicateCase, when: string): string {
-  const suffix = label === '' ? '' : ` for ${label}`;
+function describeCase(
+  { label, markedLabel, detail, verdict }: PredicateCase,
+  when: string,
+): string {
+  const suffix = (processes = '') => processes && ` for ${processes}`;
   return verdict instanceof Because && !isGeneric(verdict)
-    ? `${suffix}: ${verdict.reason}`
-    : `${suffix} (${when}${detail})`;
+    ? `${suffix(markedLabel)}: ${verdict.reason}`
+    : `${suffix(label)} (${when}${detail})`;
 }

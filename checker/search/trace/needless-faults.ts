@@ -11,6 +11,7 @@ import { canonicalKey } from '../../language/values/canonical-key.ts';
 import { joinNames } from '../../language/values/format.ts';
 import { runAttributed } from '../limits/running-call.ts';
 import { exceededBound, isFault } from '../semantics/configured-system.ts';
+import { isSameReason } from '../semantics/state-view.ts';
 import type { Successor } from '../semantics/transition-system.ts';
 import { transitionKey } from '../semantics/transition-text.ts';
 import { lastStateOf, type ModelExecution, statesOf, withStep } from './execution.ts';
@@ -96,7 +97,8 @@ function reproduce(
   }
   if (taken.at(-1) !== steps.at(-1)) return undefined;
   const found = conclude(trace, configuration, execution);
-  if (typeof found === 'string' || found.reason !== trace.property.reason) return undefined;
+  if (typeof found === 'string' || !isSameReason(found.reason, trace.property.reason))
+    return undefined;
   const loads = statesOf(execution).map((state) => execution.system.view(state).inFlight.length);
   return { taken, load: Math.max(...loads) };
 }

@@ -86,7 +86,7 @@ test('a trace says in which step a message was lost with its connection', () => 
        2  server  crashes: loses answer to client
 
     Reached: the server was asked, and its answer is lost
-      the condition is true with client waiting, server {askedIn 1}, in flight []
+      the condition is true with client waiting, server (down) {askedIn 1}, in flight []
     "
   `);
 });
