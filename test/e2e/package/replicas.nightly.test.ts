@@ -1,44 +1,14 @@
-import { execFileSync, spawnSync } from 'node:child_process';
-import { createHash } from 'node:crypto';
-import {
-  copyFileSync,
-  existsSync,
-  mkdirSync,
-  mkdtempSync,
-  readFileSync,
-  rmSync,
-  symlinkSync,
-  writeFileSync,
-} from 'node:fs';
-import { join, resolve } from 'node:path';
+import { mkdtempSync, readFileSync, rmSync, symlinkSync } from 'node:fs';
+import { join } from 'node:path';
 import { afterAll, beforeAll, expect, test } from 'vitest';
 import { pages, write } from '../../support/pages.ts';
 import { started } from '../../unit/commands/cli/started.ts';
+import { expectWellTyped, installedPackages } from './harnesses.ts';
 
 // Unchanged npm packages as mutable roles.
 
-const source = (name: string) => readFileSync(join('test/e2e/package/replicas', name), 'utf8');
-
-/** Installs the packages, once for each version of the lock file. Returns their folder. */
-function installed(): string {
-  const digest = createHash('sha256').update(source('package-lock.json')).digest('hex');
-  const cwd = resolve('node_modules/.cache', `replicas-${digest.slice(0, 12)}`);
-  if (existsSync(join(cwd, 'complete'))) return cwd;
-  mkdirSync(cwd, { recursive: true });
-  for (const name of ['package.json', 'package-lock.json'])
-    copyFileSync(join('test/e2e/package/replicas', name), join(cwd, name));
-  // The settings of the npm that runs these tests would point to this repository.
-  const env = Object.fromEntries(
-    Object.entries(process.env).filter(([name]) => !name.startsWith('npm_')),
-  );
-  execFileSync('npm', ['ci', '--ignore-scripts', '--no-audit', '--prefer-offline'], {
-    cwd,
-    env,
-    stdio: 'pipe',
-  });
-  writeFileSync(join(cwd, 'complete'), '');
-  return cwd;
-}
+const SOURCES = 'test/e2e/package/replicas';
+const source = (name: string) => readFileSync(join(SOURCES, name), 'utf8');
 
 const HARNESSES = [
   'yjs.mts',
@@ -52,7 +22,7 @@ let folder = '';
 
 beforeAll(() => {
   folder = mkdtempSync(join('test', '.replicas-'));
-  symlinkSync(join(installed(), 'node_modules'), join(folder, 'node_modules'));
+  symlinkSync(installedPackages(SOURCES), join(folder, 'node_modules'));
   const files = new Map(HARNESSES.map((name) => [name, source(name)]));
   write(
     folder,
@@ -94,19 +64,7 @@ test('liferaft elects two leaders in one term, and the trace replays', async () 
 });
 
 test('the harnesses are well typed, without casts', () => {
-  const compilerOptions = { incremental: false, tsBuildInfoFile: null, declaration: false };
-  const include = [...HARNESSES, '../../checker/**/*.d.ts'];
-  writeFileSync(
-    join(folder, 'tsconfig.json'),
-    JSON.stringify({ extends: '../../tsconfig.json', compilerOptions, include }),
-  );
-  const { status, stdout } = spawnSync(
-    'node_modules/.bin/tsc',
-    ['-p', folder, '--singleThreaded'],
-    { encoding: 'utf8' },
-  );
-  expect({ status, stdout }).toEqual({ status: 0, stdout: '' });
-  expect(HARNESSES.filter((name) => /(?<!\*) as \w|@ts-|: any\b/.test(source(name)))).toEqual([]);
+  expectWellTyped(folder, HARNESSES);
 });
 
 test('the tutorial shows the role in the harness of Yjs', () => {
