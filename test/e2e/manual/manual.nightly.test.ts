@@ -49,6 +49,7 @@ const SKIPPED: readonly (readonly [RegExp, string])[] = [
     /^npx vitest /,
     'it needs Vitest and PostgreSQL; reexecution/tutorial.nightly.test.ts runs that test',
   ],
+  [/ check pairs /, 'it needs PostgreSQL; reexecution/pairs-recipe.nightly.test.ts runs it'],
   [/^npx jest /, 'it needs a project with Jest, which package.nightly.test.ts has'],
 ];
 
