@@ -16,7 +16,7 @@ const source = role({
       ),
   },
 });
-const relay = role({
+const relay = role<'ready'>({
   initial: () => 'ready',
   on: { schema: (me, { version }) => step(me, send('replica', { kind: 'schema', version })) },
 });
