@@ -98,7 +98,7 @@ export class Replayer {
     throw new ModelError(
       third === first
         ? `${name} behaved differently when another task ran in between, so the tasks share mutable state, such as a module-level variable. Each task is a separate process.\n  alone: ${first}\n  then: ${second}\nIf they are requests to one server, make them one task, as in server: (world) => ({ ann: () => …, bob: () => … }). If they are separate processes, load the modules with freshModules.`
-        : `${name} behaved differently when it was replayed with the same responses, so it has hidden mutable state, such as a module-level variable.\n  first: ${first}\n  then: ${third}\nCreate that state inside the task, as in server: (world) => { const cache = new Cache(); return { ann: () => … }; }, or load the modules with freshModules.`,
+        : `${name} behaved differently when it was replayed with the same responses, so it has hidden mutable state, such as a module-level variable.\n  first: ${first}\n  then: ${third}\nCreate that state inside the task, as in server: (world) => { const cache = new Cache(); return { ann: () => … }; }, or load the modules with freshModules.\nA usual cause is a package for ids, such as nanoid or uuid, which keeps random bytes or a counter between calls. Use crypto.randomUUID() instead, load the module that imports it with freshModules, or make the fakes live with world: () => ({ … }).`,
     );
   }
 

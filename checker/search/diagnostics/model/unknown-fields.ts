@@ -119,11 +119,13 @@ function unknownFieldFinding(
   const location = read.locate();
   if (kind === 'write') return misspeltWriteFinding(read.name, name, intended, location);
   const type = mayHaveAnyField(of) ? 'value' : isRecord(of) ? 'Record' : 'array or collection';
-  const advice = isCopy(of)
-    ? "If it is a getter, the copy of a task's result lacks it, so read the fields or return plain data."
-    : isPlain(of) || isRecord(of)
-      ? `If the field is optional, initialise it with ${name}: undefined.`
-      : 'To read a member, write get(…) or [index]; an entry of a Map is [key, value].';
+  // The engine's view of a state cannot be read after the call that received it.
+  const advice =
+    read.ownerKind !== 'state' && isCopy(of)
+      ? "If it is a getter, the copy of a task's result lacks it, so read the fields or return plain data."
+      : isPlain(of) || isRecord(of)
+        ? `If the field is optional, initialise it with ${name}: undefined.`
+        : 'To read a member, write get(…) or [index]; an entry of a Map is [key, value].';
   const messageKind: unknown =
     isPlain(of) && read.property === undefined && Reflect.get(of, 'kind');
   return {
