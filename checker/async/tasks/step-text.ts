@@ -14,6 +14,13 @@ export const inCall = (call: string, text: string): string =>
 export const orphanText = (request: string): string =>
   `${request}, sent before the crash, takes effect`;
 
+/** Describes a call that is pending at the end of a trace. @param hasArrived whether the fake or the server has received it */
+export const pendingText = (call: string, request: string, hasArrived: boolean): string =>
+  inCall(
+    call,
+    `${request} ${hasArrived ? 'has not returned' : 'was called, but has not taken effect'}`,
+  );
+
 const MAX_STATEMENT_LENGTH = 130;
 
 /** Shortens a statement. Its outermost `WHERE` clause says which rows it is about, so the text before that is truncated first. */

@@ -45,7 +45,8 @@ export interface Model<S extends Subject, Parameters, R extends Rules = Rules> {
   readonly builtInProperties?: readonly string[];
   /** Never set. It only carries the types of the parameters and of the state that properties see. */
   readonly types?: { readonly subject: S; readonly parameters: Parameters };
-  instantiate(values: ParameterValues): ModelInstance;
+  /** @param shadowedFaults those of `faults` whose names the spec uses for something else */
+  instantiate(values: ParameterValues, shadowedFaults?: readonly string[]): ModelInstance;
 }
 
 /** Validates an argument that must be a model. @param kind the required kind; default: any */

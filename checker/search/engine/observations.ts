@@ -34,6 +34,8 @@ export interface Observations extends DiagnosticEvidence {
   readonly hasExceededCapacity?: boolean | undefined;
   /** The functions and properties whose purity was tested in only a sample of their calls. */
   readonly sampledCalls?: readonly string[];
+  /** For async code with snapshotted fakes, sentences that say what a pass does not cover. */
+  readonly caveats?: readonly string[] | undefined;
   /** The branches that ran; undefined if they were not measured. */
   readonly coverage?: Coverage | undefined;
   /** The values that the model's rules returned. */
@@ -77,6 +79,10 @@ const RULES: {
   hasOverflowed: (all) => all.some(({ hasOverflowed }) => hasOverflowed) || undefined,
   hasExceededCapacity: (all) => all.some((one) => one.hasExceededCapacity) || undefined,
   sampledCalls: (all) => unionOf(all, ({ sampledCalls }) => sampledCalls),
+  caveats(all) {
+    const caveats = unionOf(all, (one) => one.caveats);
+    return caveats.length === 0 ? undefined : caveats;
+  },
   coverage(all) {
     const measured = all.flatMap(({ coverage }) => coverage ?? []);
     return measured.length === 0 ? undefined : mergeCoverage(measured);

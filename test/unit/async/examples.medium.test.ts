@@ -63,6 +63,7 @@ test('a worker crashes between a charge and its record', async () => {
        3  worker  restarts
        4  worker  jobs.next() → { id: 1, amount: 30 }
        5  worker  bank.charge(30): bank.charged 30 → 60
+       …  worker  jobs.done(1) was called, but has not taken effect
 
     Violated: the customer pays once
       the condition is false with bank {charged 60}

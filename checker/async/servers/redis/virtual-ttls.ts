@@ -138,7 +138,12 @@ export class VirtualTtls {
   /** The virtual time of the next expiry, or Infinity. */
   async next(): Promise<number> {
     await this.makeVirtual();
-    return ((await this.#list())[0]?.date ?? Infinity) - EPOCH;
+    return (await this.all())[0] ?? Infinity;
+  }
+
+  /** The virtual times of all expiries, earliest first. */
+  async all(): Promise<readonly number[]> {
+    return (await this.#list()).map(({ date }) => date - EPOCH);
   }
 
   /** @param mustPublish whether to let the server itself expire each one, which takes a millisecond but publishes the right event */

@@ -7,6 +7,7 @@ import { termName } from '../../../language/property/fairness.ts';
 import type { Property } from '../../../language/property/property.ts';
 import { faultSettingsOf } from '../../../language/spec/faults.ts';
 import { formatSetting, headingSettings } from '../../../language/spec/heading-settings.ts';
+import { asyncFaultsOf } from '../../../language/spec/late-start.ts';
 import { deepScopesOf } from '../../../language/spec/scopes.ts';
 import type { Spec } from '../../../language/spec/spec.ts';
 import { codeBlock, literalText as text } from '../markdown.ts';
@@ -113,9 +114,9 @@ function guaranteeRow(
 }
 
 function scopeRows(spec: Spec, results: SpecResults): readonly (readonly string[])[] {
-  const { kind, faults = [], isAsync = false } = spec.model;
+  const { kind, isAsync = false } = spec.model;
   const isFault = (setting: string) =>
-    [kind === 'protocol' ? faultSettingsOf(spec) : faults].flat().includes(setting);
+    [kind === 'protocol' ? faultSettingsOf(spec) : asyncFaultsOf(spec)].flat().includes(setting);
   return results.scopes.map((scope) => {
     const { name, parameters, states } = scope;
     // A bound that only other scopes give a limit says nothing about this one.

@@ -160,8 +160,9 @@ describe.skipIf(CLOCKS.length === 0)('Temporal.Now', () => {
     expect(verdicts).toEqual({
       snapshots: 'violated',
       live: 'violated',
-      'in-live': 'holds',
-      'in-end': 'holds',
+      // One task has a timer before the other begins.
+      'in-live': 'holds, clock-stands-still',
+      'in-end': 'holds, clock-stands-still',
     });
     expect(rejections).toEqual(['in-snapshots: property "p" uses Temporal.Now.instant']);
   });

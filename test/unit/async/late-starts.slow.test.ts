@@ -1,0 +1,317 @@
+/** The budget `lateStart` with fakes, in both executors. `test/oracles/late-starts/` has everyday programs. */
+
+import { describe, expect, test } from 'vitest';
+import { check } from '../../../checker/commands/library/check.ts';
+import {
+  anyStep,
+  atMostOverall,
+  eventually,
+  FakeRedis,
+  inEveryOrder,
+  integer,
+  invariant,
+  type Spec,
+  serializable,
+  spec,
+  weak,
+} from '../../../checker/index.ts';
+import { checkCommand, run } from '../commands/cli/fake-io.ts';
+
+const sleep = (milliseconds: number) => new Promise((resolve) => setTimeout(resolve, milliseconds));
+
+class Store {
+  values: Record<string, unknown> = {};
+  async get(key: string) {
+    return this.values[key];
+  }
+  async set(key: string, value: unknown) {
+    this.values[key] = value;
+  }
+}
+
+type Tasks = Readonly<Record<string, (world: { store: Pick<Store, 'get' | 'set'> }) => unknown>>;
+
+const about = 'requests that begin later';
+const NO_BUG = 'no bug is stored';
+const LIMIT = 'A late start waited for at most 5 timers, so nothing began after a later one.';
+
+const EXECUTORS = [
+  ['snapshotted fakes', false],
+  ['live fakes', true],
+] as const;
+
+const specsWith =
+  (isLive: boolean) =>
+  (tasks: Tasks, { parameters = {}, ...fields }: Record<string, object> = {}): Spec => {
+    const definition = { name: 'late', tasks, parameters: parameters as Record<never, never> };
+    const model = isLive
+      ? inEveryOrder({ ...definition, world: () => ({ store: new Store() }) })
+      : inEveryOrder({ ...definition, world: { store: new Store() } });
+    const properties = [
+      invariant(NO_BUG, (state) => !(state as { store: Store }).store.values['bug']),
+    ];
+    // The two models have different types.
+    return spec(model as never, { about, properties, ...fields } as never);
+  };
+
+const verdictsOf = (one: Spec, budgets: readonly number[], set = {}) =>
+  Promise.all(
+    budgets.map(async (lateStart) => (await check(one, { set: { ...set, lateStart } })).verdict),
+  );
+
+/** Its request fails after `ticks` ticks of an interval. */
+const ticking = (ticks: number): Tasks => ({
+  server({ store }) {
+    let count = 0;
+    const interval = setInterval(() => count++, 1000);
+    return {
+      async stop() {
+        clearInterval(interval);
+        await store.set('bug', count >= ticks);
+      },
+    };
+  },
+});
+
+/** It stores its time in a form that Holds does not recognise. */
+const oncePerDay: Tasks[string] = async ({ store }) => {
+  const last = await store.get('last');
+  if (last !== undefined && Date.now() - Date.parse(String(last)) > 86_400_000)
+    await store.set('bug', true);
+  await store.set('last', new Date().toISOString());
+};
+
+describe.each(EXECUTORS)('the limit of five timers, with %s', (_, isLive) => {
+  const specOf = specsWith(isLive);
+
+  test('one unit lasts for five timers, and the next unit for five more', async () => {
+    expect(await verdictsOf(specOf(ticking(5)), [0, 1])).toEqual(['HOLDS', 'VIOLATED']);
+    expect(await verdictsOf(specOf(ticking(6)), [1, 2], { preemptions: 9 })).toEqual([
+      'HOLDS',
+      'VIOLATED',
+    ]);
+  });
+
+  test('a pass says that it met this limit, which prunes nothing', async () => {
+    const options = ['--set', 'lateStart=1,preemptions=9'];
+    expect((await checkCommand(specOf(ticking(6)), ...options)).text).toContain(LIMIT);
+    const { out } = await checkCommand(specOf(ticking(6)), ...options, '--format', 'json');
+    expect(JSON.parse(out)).toMatchObject({
+      outcome: 'holds',
+      caveats: [LIMIT],
+      limits: [{ cut: 0 }, { cut: 0 }],
+    });
+  });
+
+  test('a pass with exactly five timers does not', async () => {
+    const tasks: Tasks = {
+      async ann() {
+        for (let count = 0; count < 5; count++) await sleep(100);
+      },
+      bob: ({ store }) => store.get('bug'),
+    };
+    const { text } = await checkCommand(specOf(tasks), '--set', 'lateStart=1');
+    expect(text).toMatch(/faults up to 1 late start .* HOLDS/);
+    expect(text).not.toMatch(/at most 5 timers|late starts/);
+  });
+});
+
+describe.each(EXECUTORS)('the executions, with %s', (_, isLive) => {
+  const specOf = specsWith(isLive);
+
+  test('no timer fires late, no call stalls, and a late task has its whole timeout', async () => {
+    const timed: Tasks[string] = async ({ store }) => {
+      const start = Date.now();
+      await Promise.race([store.get('key'), sleep(20).then(() => store.get('key'))]);
+      const afterCall = Date.now();
+      await sleep(50);
+      if (afterCall !== start || Date.now() !== start + 50) await store.set('bug', true);
+    };
+    expect(await verdictsOf(specOf({ ann: timed, bob: timed }), [2])).toEqual(['HOLDS']);
+  });
+
+  test('all tasks can be late, even if nothing has read the clock yet', async () => {
+    const buy: Tasks[string] = async ({ store }) => {
+      await store.get('price');
+      await store.set('bug', new Date().getUTCMonth() > 0);
+    };
+    expect(await verdictsOf(specOf({ ann: buy }), [0, 1])).toEqual(['HOLDS', 'VIOLATED']);
+  });
+
+  test('a task can begin days after another has ended', async () => {
+    const both = specOf({ ann: oncePerDay, bob: oncePerDay });
+    expect(await verdictsOf(both, [0, 1])).toEqual(['HOLDS', 'VIOLATED']);
+    const { counterexample } = await check(both, { set: { lateStart: 1 } });
+    expect(counterexample?.text).toMatch(/31 days pass before (ann|bob) begins/);
+  });
+
+  test('so can a task that sleeps first', async () => {
+    const sleeper: Tasks[string] = (world) => sleep(100).then(() => oncePerDay(world));
+    const both = specOf({ ann: sleeper, bob: sleeper });
+    expect(await verdictsOf(both, [0, 1])).toEqual(['HOLDS', 'VIOLATED']);
+  });
+
+  test.each([{ duplication: 1 }, { crash: 1, restart: 1 }])('so can a repeat: %o', async (set) => {
+    const ann: Tasks[string] = (world) =>
+      Promise.resolve(oncePerDay(world)).then(() => world.store.get('last'));
+    expect(await verdictsOf(specOf({ ann }), [0, 1], set)).toEqual(['HOLDS', 'VIOLATED']);
+  });
+
+  test('a sliding expiry needs two units', async () => {
+    const shop: Tasks[string] = async ({ store }) => {
+      await store.set('cart', Date.now() + 600_000);
+      await store.set('reservation', Date.now() + 600_000);
+      const isValid = async (key: string) => Number(await store.get(key)) > Date.now();
+      return {
+        browse: async () => (await isValid('cart')) && store.set('cart', Date.now() + 600_000),
+        pay: async () =>
+          store.set('bug', (await isValid('cart')) && !(await isValid('reservation'))),
+      };
+    };
+    expect(await verdictsOf(specOf({ shop }), [1, 2])).toEqual(['HOLDS', 'VIOLATED']);
+  });
+});
+
+describe.each(EXECUTORS)('the setting, with %s', (_, isLive) => {
+  const specOf = specsWith(isLive);
+
+  test('a pass without it lists it, and its results do not mention it', async () => {
+    const plain = specOf({ ann: oncePerDay, bob: oncePerDay });
+    const { text } = await checkCommand(plain);
+    expect(text).toMatch(/Not checked: [^.]*; late starts \(--set lateStart=1\)/);
+    const json = JSON.parse((await checkCommand(plain, '--format', 'json')).out);
+    expect(json.untriedFaults).toContain('lateStart');
+    expect(json.parameters).not.toHaveProperty('lateStart');
+  });
+
+  test('faults, a scope and a variant can set it', async () => {
+    const [tasks, late] = [ticking(1), { lateStart: 1 }];
+    expect((await check(specOf(tasks, { faults: late }))).verdict).toBe('VIOLATED');
+    expect((await check(specOf(tasks, { scopes: { early: {}, late } }))).verdict).toBe('VIOLATED');
+    const variants = { later: { set: late, violates: NO_BUG } };
+    const { text } = await checkCommand(specOf(tasks, { variants }), '--variant', 'later');
+    expect(text).toContain('This variant sets lateStart to 1 instead of 0.');
+  });
+
+  test('a scope with it removes the warning of another scope', async () => {
+    const subjects = async (fields = {}) =>
+      (await check(specOf(ticking(99), fields))).diagnostics.map(({ subject }) => subject);
+    expect(await subjects()).toContain('late starts');
+    expect(await subjects({ scopes: { early: {}, late: { lateStart: 1 } } })).not.toContain(
+      'late starts',
+    );
+  });
+
+  test('its trace replays, and --all reports its removal as a weaker guarantee', async () => {
+    const variants = { later: { set: { lateStart: 2 }, violates: NO_BUG } };
+    const set = (lateStart?: number) => ({
+      variants,
+      scopes: { only: { preemptions: 9, ...(lateStart && { lateStart }) } },
+    });
+    const before = [specOf(ticking(6), set(1))];
+    const { files } = await run(['check', '--all', '--update'], before);
+    const replay = await run(['replay', 'counterexamples/late/later.json'], before, { files });
+    expect(replay.out).toContain('confirmed');
+    const after = await run(['check', '--all'], [specOf(ticking(6), set())], { files });
+    expect(after.out).toContain('lateStart went from 1 to 0');
+  });
+});
+
+describe.each(EXECUTORS)('other uses, with %s', (_, isLive) => {
+  const specOf = specsWith(isLive);
+
+  test('a parameter of that name keeps its meaning, and gets no advice', async () => {
+    const own = specOf(ticking(1), { parameters: { lateStart: integer(3, { from: 0, to: 5 }) } });
+    const { text, code } = await checkCommand(own, '--set', 'lateStart=2');
+    expect(text).toMatch(/parameters lateStart = 2 .*faults none/);
+    expect(text).not.toMatch(/late start|lateStart=1|lateStart: 1/);
+    expect(code).toBe(0);
+    const { counterexample } = await check(
+      specOf(ticking(0), { parameters: { lateStart: integer(3, { from: 0, to: 5 }) } }),
+    );
+    expect(counterexample?.trace).not.toHaveProperty('shadowedFaults');
+  });
+
+  test.skipIf(isLive)('so does a bound', async () => {
+    const own = specOf(ticking(1), { bounds: { lateStart: atMostOverall(3, () => 0) } });
+    expect(await checkCommand(own)).toMatchObject({
+      code: 0,
+      text: expect.not.stringContaining('late start'),
+    });
+  });
+
+  test.runIf(isLive)('serializable rejects it, and neither lists it nor warns', async () => {
+    const serial = specOf(ticking(99), { properties: [serializable()] });
+    expect((await checkCommand(serial)).text).not.toContain('late start');
+    await expect(check(serial, { set: { lateStart: 1 } })).rejects.toThrow(
+      'serializable does not work with the fault lateStart',
+    );
+  });
+
+  test('a trace ends with the calls that are still pending', async () => {
+    const ann: Tasks[string] = async ({ store }) => {
+      await store.set('bug', true);
+      await store.set('bug', false);
+    };
+    const bob: Tasks[string] = ({ store }) => store.get('bug');
+    const { counterexample } = await check(specOf({ ann, bob }));
+    expect(counterexample?.text.split('\n').filter((line) => line.includes('…'))).toEqual([
+      "   …  ann  store.set('bug', false) was called, but has not taken effect",
+    ]);
+  });
+});
+
+test('an interval that a request stops leaves liveness decided', async () => {
+  const model = inEveryOrder({
+    name: 'member',
+    world: { store: new Store() },
+    tasks: {
+      member({ store }) {
+        const heartbeat = setInterval(() => store.get('ping'), 5000);
+        return {
+          async stop() {
+            clearInterval(heartbeat);
+            await store.set('hasLeft', true);
+          },
+        };
+      },
+    },
+  });
+  const leaving = spec(model, {
+    about,
+    scopes: { late: { lateStart: 1, preemptions: 6 } },
+    properties: [
+      eventually('the member leaves', ({ store }) => store.values['hasLeft'] === true, {
+        fairness: weak(anyStep),
+      }),
+    ],
+  });
+  const { verdict, diagnostics } = await check(leaving);
+  expect(verdict).toBe('HOLDS');
+  expect(diagnostics.map(({ code }) => code)).not.toContain('task-cut-off');
+});
+
+test('a request can begin partway through the lifetime of a key in FakeRedis', async () => {
+  const model = inEveryOrder({
+    name: 'cart',
+    world: { redis: new FakeRedis() },
+    tasks: {
+      async shop({ redis }) {
+        await redis.set('cart', 'book', 'EX', 600);
+        await redis.set('reservation', 'book', 'EX', 600);
+        return {
+          browse: () => redis.expire('cart', 600),
+          pay: async () => String(await redis.mget('cart', 'reservation')),
+        };
+      },
+    },
+  });
+  const cart = spec(model, {
+    about,
+    faults: { lateStart: 2 },
+    properties: [invariant('a cart is reserved', ({ shop }) => shop.pay?.result !== 'book,')],
+  });
+  expect((await check(cart)).counterexample?.text).toContain(
+    '300000 ms pass before shop.browse and shop.pay begin',
+  );
+});
