@@ -69,6 +69,24 @@ describe('a resource of generic-pool survives drain and clear', () => {
     expectOutput(THIS_NODE, 'generic-pool-plain.mjs', /was rejected.*never destroyed: 1\n/s));
 });
 
+describe('p-debounce runs a call after its abort', () => {
+  test('with Holds', () =>
+    expectViolation(
+      THIS_NODE,
+      'p-debounce.mts --set lateStart=1',
+      'no save begins after the abort',
+    ));
+
+  test('only with a late start, which a pass suggests', async () => {
+    const { code, text } = await check(THIS_NODE, 'p-debounce.mts');
+    expect(text).toContain('clock-stands-still: late starts');
+    expect(code, text).toBe(0);
+  });
+
+  test('without Holds', () =>
+    expectOutput(THIS_NODE, 'p-debounce-plain.mjs', /"a" before the abort.*"ab" after the abort/s));
+});
+
 describe.skipIf(missingPostgres ?? missingRecentNode)('pg-boss', () => {
   let server: TestPostgres;
   let runtime: Runtime;
