@@ -1,7 +1,7 @@
-import { Map, Set } from 'immutable';
+import { List, Map, Set } from 'immutable';
 import { describe, expect, test } from 'vitest';
 import type { ProcessId } from '../../checker/index.ts';
-import { Ballot, ballotAfter, firstBallot, Proposal } from '../../models/ballots.ts';
+import { Ballot, ballotAfter, firstBallot, highest, Proposal } from '../../models/ballots.ts';
 import { Acceptor, Learner, Proposer, paxos } from '../../models/paxos.ts';
 import { processesOf } from './processes.ts';
 
@@ -37,6 +37,16 @@ test('proposers choose their numbers from disjoint sets (2.5)', () => {
   const first = proposers.map((self) => firstBallot(self, proposers));
   const second = first.map((ballot) => ballotAfter(ballot, proposers));
   expect([...first, ...second]).toEqual([1, 2, 3, 4].map(Ballot.at));
+});
+
+test('the highest proposal does not depend on the order, even if a ballot has two values', () => {
+  const proposals = List([
+    Proposal({ ballot: Ballot.at(1), value: 'a' }),
+    Proposal({ ballot: Ballot.at(2), value: 'b' }),
+    Proposal({ ballot: Ballot.at(2), value: 'c' }),
+  ]);
+  expect(highest(proposals)?.value).toBe('b');
+  expect(highest(proposals.reverse())?.value).toBe('b');
 });
 
 describe('phase 1 (2.2)', () => {
