@@ -46,6 +46,21 @@ test('without it, one server is added or removed at a time', () => {
   expect(nextBy(oneServer, leader(List([OLD, added]), 1))).toEqual([]);
 });
 
+test('a leader accepts commands during a change, and does not count a blank entry as one', () => {
+  const servers = processesOf(raftOneServer, { staying: 1, leaving: 2, joining: 1, commands: 1 });
+  const term = OLD.term.next;
+  const empty = Entry({ term });
+  const log = List([OLD, empty, entry([stays, leaves]).set('term', term)]);
+  const request = (server: Server, among = servers) =>
+    among.act(stays, 'clientRequest', server).map(({ next }) => next);
+  const before = leader(log, 2, { term });
+  const after = before.set('log', log.push(empty));
+  expect(request(before)).toEqual([after]);
+  expect(request(after)).toEqual([]);
+  expect(request(before.set('role', 'follower'))).toEqual([]);
+  expect(request(before, oneServer)).toEqual([]);
+});
+
 describe('a joint configuration decides by majorities of both groups', () => {
   const log = List([OLD, JOINT]);
 
