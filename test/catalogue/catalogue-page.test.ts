@@ -27,6 +27,19 @@ function headlinesOf({ spec, properties }: SpecResults): readonly (readonly [str
   return labels.length > 0 ? labels : properties.slice(0, 1).map(({ name }) => [name, `"${name}"`]);
 }
 
+/** The choices of the model, such as a way to read, that have fewer values under any network than in all scopes. */
+function restrictionsOf({ spec, scopes }: SpecResults): readonly string[] {
+  const declared = Object.entries(allSpecs.find(({ name }) => name === spec)?.parameters ?? {});
+  return declared.flatMap(([name, { type }]) => {
+    const valuesIn = (some: readonly Scope[]) =>
+      new Set(some.map(({ parameters }) => parameters[name]));
+    const covered = valuesIn(scopes.filter(hasAnyNetwork));
+    const isRestricted =
+      type === 'choice' && name !== 'network' && covered.size < valuesIn(scopes).size;
+    return isRestricted ? [` (only with \`${name}=${[...covered].join()}\`)`] : [];
+  });
+}
+
 function anyNetworkRow(result: SpecResults): string {
   const scopes = result.scopes.filter(hasAnyNetwork);
   const isDecided = (name: string) => scopes.some(({ skipped = [] }) => !skipped.includes(name));
@@ -37,7 +50,7 @@ function anyNetworkRow(result: SpecResults): string {
       .join(', '),
   );
   const crashes = scopes.some(({ parameters }) => parameters['crash'] === 'unlimited');
-  return `| \`${result.spec}\` | ${decided} | ${crashes ? 'yes' : 'no'} | ${others || '–'} |`;
+  return `| \`${result.spec}\` | ${decided}${restrictionsOf(result).join('')} | ${crashes ? 'yes' : 'no'} | ${others || '–'} |`;
 }
 
 function assumptionRow(assumption: string, applies: (scope: Scope) => boolean): string {
@@ -73,17 +86,19 @@ test('the page of the catalogue says which networks each spec covers', async () 
 
 test.each([
   ['bank-transfer', 'Atomicity'],
+  ['etcd-raft', 'Election Safety, State Machine Safety'],
   ['fenced-update', '"no update is lost"'],
   ['hinted-handoff', 'Durability'],
   ['lamport-clock', 'Clock Condition'],
-  ['lost-update', '"no update is lost"'],
+  ['lost-update', '"no update is lost" (only with `by=compareAndSet`)'],
   ['observed-remove-set', 'Strong convergence'],
   ['quorum', 'Regularity'],
   ['quorum-linearizable', 'Linearizability'],
-  ['raft-membership', 'Election Safety, Leader Completeness'],
-  ['raft-one-server', 'Election Safety, Leader Completeness'],
-  ['raft-reads', 'Linearizability'],
+  ['raft-membership', 'Election Safety, Leader Completeness, State Machine Safety'],
+  ['raft-one-server', 'Election Safety, Leader Completeness, State Machine Safety'],
+  ['raft-reads', 'Linearizability, Election Safety (only with `reads=ReadIndex`)'],
   ['ring-election', 'Agreement'],
+  ['saga-choreography', 'Idempotence'],
   ['saga-orchestration', 'Idempotence'],
   ['vector-clock', 'Clock Condition, Converse Clock Condition'],
 ])('under any network, %s decides %s', (spec, guarantee) => {
