@@ -4,7 +4,7 @@ import { readFileSync, writeFileSync } from 'node:fs';
 import { join, resolve } from 'node:path';
 import { expect, test } from 'vitest';
 import { started } from '../unit/commands/cli/started.ts';
-import { CLASSICS, checkIn, copyOfCatalogue, deleteLemmas } from './edited-catalogue.ts';
+import { checkIn, copyOfCatalogue, deleteLemmas, WITH_LEMMAS } from './edited-catalogue.ts';
 
 test.each([
   [
@@ -33,6 +33,14 @@ test.each([
     code: 1,
     scope: 'any network',
     violated: [property],
+  });
+});
+
+test('the rule about majorities covers the commit with which a leader steps down', async () => {
+  const project = copyOfCatalogue('membership-removed-leader-counts-itself');
+  expect(await checkIn(project, 'raft-one-server', 'two servers leave')).toMatchObject({
+    code: 1,
+    violated: ['a leader commits an entry of its own term, which majorities have'],
   });
 });
 
@@ -87,10 +95,10 @@ test('the example of the manual is that release', () => {
   expect(block.match(changedLines)).toEqual(patch.match(changedLines));
 });
 
-test('the classics compile without their lemmas', { tags: ['full'], timeout: 120_000 }, () => {
+test('the specs compile without their lemmas', { tags: ['full'], timeout: 120_000 }, () => {
   const project = copyOfCatalogue();
   deleteLemmas(project);
-  const files = CLASSICS.map((name) => `specs/${name}.ts`);
+  const files = WITH_LEMMAS.map((name) => `specs/${name}.ts`);
   for (const file of files)
     expect(readFileSync(join(project, file), 'utf8')).not.toMatch(/lemmas\b.*[,;]$|lemmaVariants/m);
   const config = { extends: resolve('tsconfig.json'), include: files };

@@ -16,6 +16,7 @@ test.each([
   ['two-phase-commit-presumed-abort', 'two-phase-commit'],
   ['two-phase-commit-read-only', 'two-phase-commit'],
   ['two-phase-commit-last-agent', 'two-phase-commit'],
+  ['reads-stored-commit-index', 'raft-reads'],
   ['fencing-renewal', 'fencing'],
   ['fencing-hand-over', 'fencing'],
 ])('%s holds without the lemmas', async (patch, spec) => {
@@ -30,6 +31,11 @@ test.each(['fencing-release', 'fencing-release-without-a-write'])(
     expect(await checkIn(copyOfCatalogue(patch), 'fencing')).toMatchObject(HOLDS);
   },
 );
+
+test('a stored commit index breaks only a lemma of raft-reads', async () => {
+  const { violated } = await checkIn(copyOfCatalogue('reads-stored-commit-index'), 'raft-reads');
+  expect(violated).toEqual(['a leader never counts fewer entries as replicated than before']);
+});
 
 test('an end record holds without the one lemma that forbids it', async () => {
   const project = copyOfCatalogue('two-phase-commit-end-record');
@@ -48,6 +54,26 @@ test.each([
   ['membership-first-configuration', 'raft-membership', 'leaders have every committed entry'],
   ['membership-first-configuration', 'raft-one-server', 'leaders have every committed entry'],
   ['membership-empty-log-forgets', 'raft-one-server', 'at most one server leads in a term'],
+  ['membership-command-hides-a-change', 'raft-one-server', 'leaders have every committed entry'],
+  [
+    'membership-removed-leader-counts-itself',
+    'raft-one-server',
+    'a leader commits an entry of its own term, which majorities have',
+  ],
+  [
+    'membership-removed-leader-counts-itself-for-commands',
+    'raft-one-server',
+    'a leader commits an entry of its own term, which majorities have',
+  ],
+  ['reads-half-is-a-majority', 'raft-reads', 'what is applied is in the logs of a majority'],
+  ['reads-stale-vote', 'raft-reads', 'at most one server leads in a term'],
+  ['paxos-second-quorum', 'paxos', 'a ballot has one value'],
+  ['raft-vote-not-saved', 'raft', 'at most one leader is elected in a term'],
+  [
+    'two-phase-commit-decision-not-saved',
+    'two-phase-commit',
+    'all participants reach the same decision',
+  ],
   [
     'quorum-unsaved-write-back',
     'quorum',

@@ -6,7 +6,7 @@ import { expect } from 'vitest';
 import type { JsonReport } from '../../checker/output/report/json-types.ts';
 import { folder, started } from '../unit/commands/cli/started.ts';
 
-export const CLASSICS = ['raft', 'paxos', 'two-phase-commit', 'fencing'];
+export const WITH_LEMMAS = ['raft', 'raft-reads', 'paxos', 'two-phase-commit', 'fencing'];
 
 /** A new project with all models and specs. @param patches the names of files in `changes/` */
 export function copyOfCatalogue(...patches: readonly string[]): string {
@@ -29,9 +29,9 @@ export function editModel(project: string, model: string, right: string, wrong: 
   writeFileSync(file, source.replace(right, wrong));
 }
 
-/** Deletes the lines that begin with `...lemma` from the classics, and their import, as the manual describes. */
+/** Deletes the lines that begin with `...lemma` from the specs, and their import, as the manual describes. */
 export function deleteLemmas(project: string): void {
-  for (const name of CLASSICS) {
+  for (const name of WITH_LEMMAS) {
     const file = join(project, 'specs', `${name}.ts`);
     const source = readFileSync(file, 'utf8');
     writeFileSync(file, source.replaceAll(/^( *\.\.\.lemma|import .*-lemmas\.ts).*\n/gm, ''));
