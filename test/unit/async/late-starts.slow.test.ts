@@ -289,6 +289,9 @@ test('an interval that a request stops leaves liveness decided', async () => {
   const { verdict, diagnostics } = await check(leaving);
   expect(verdict).toBe('HOLDS');
   expect(diagnostics.map(({ code }) => code)).not.toContain('task-cut-off');
+  // With fewer preemptions, the reason names that bound as users know it.
+  const { properties } = await check(leaving, { set: { preemptions: 0 } });
+  expect(properties[0]?.reason).toContain('a bound (preemptions) prunes');
 });
 
 test('a request can begin partway through the lifetime of a key in FakeRedis', async () => {
