@@ -123,6 +123,8 @@ describe.each(EXECUTORS)('the executions, with %s', (_, isLive) => {
     const timed: Tasks[string] = async ({ store }) => {
       const start = Date.now();
       await Promise.race([store.get('key'), sleep(20).then(() => store.get('key'))]);
+      // No wait for this expiry may pass the timer.
+      await store.set('until', start + 600_000);
       const afterCall = Date.now();
       await sleep(50);
       if (afterCall !== start || Date.now() !== start + 50) await store.set('bug', true);
