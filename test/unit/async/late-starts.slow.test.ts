@@ -159,6 +159,15 @@ describe.each(EXECUTORS)('the executions, with %s', (_, isLive) => {
     expect(await verdictsOf(specOf({ ann }), [0, 1], set)).toEqual(['HOLDS', 'VIOLATED']);
   });
 
+  test('a request can begin partway through a timer', async () => {
+    const server: Tasks[string] = ({ store }) => {
+      const start = Date.now();
+      setTimeout(() => {}, 1000);
+      return { ann: () => store.set('bug', Date.now() - start === 500) };
+    };
+    expect(await verdictsOf(specOf({ server }), [0, 1])).toEqual(['HOLDS', 'VIOLATED']);
+  });
+
   test('a sliding expiry needs two units', async () => {
     const shop: Tasks[string] = async ({ store }) => {
       await store.set('cart', Date.now() + 600_000);
