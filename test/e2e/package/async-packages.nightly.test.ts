@@ -87,6 +87,17 @@ describe('p-debounce runs a call after its abort', () => {
     expectOutput(THIS_NODE, 'p-debounce-plain.mjs', /"a" before the abort.*"ab" after the abort/s));
 });
 
+describe.each([
+  ['expiry-map', 'no item expires early', /the key is gone/],
+  ['p-ratelimit', 'an idle limiter admits', /idle limiter is rejected/],
+  ['batshit', 'no fetch survives an abort', /the second fetch returns its item/],
+  ['ttlcache', 'only items are disposed', /Disposing of undefined/],
+])('%s violates "%s"', (name, property, output) => {
+  test('with Holds', () => expectViolation(THIS_NODE, `${name}.mts`, property));
+
+  test('without Holds', () => expectOutput(THIS_NODE, `${name}-plain.mjs`, output));
+});
+
 describe.skipIf(missingPostgres ?? missingRecentNode)('pg-boss', () => {
   let server: TestPostgres;
   let runtime: Runtime;
