@@ -21,6 +21,9 @@ export interface FailingExecution {
   readonly isInLastStep: boolean;
 }
 
+/** A sample does not wait longer for its timers, because each tick is replayed. */
+const MAX_TICKS = 1000;
+
 /** Builds traces, and remembers the first exception that it meets. */
 export class TraceBuilder {
   failure: { readonly error: FunctionFailed; readonly trace: VectorTrace } | undefined;
@@ -47,6 +50,19 @@ export class TraceBuilder {
       trace.steps.push(this.#stepLike(model, endOf(trace))!);
     }
     return trace;
+  }
+
+  /** Like `traceOf`, but continues until all timers are due, so that any step of the last local states can follow. */
+  traceUntilDue(execution: ConcreteExecution): VectorTrace | undefined {
+    const trace = this.traceOf(execution);
+    if (trace === undefined) return undefined;
+    const due = this.#onceDue(endOf(trace));
+    const steps = [...trace.steps];
+    for (let state = endOf(trace); !isDeepStrictEqual(state, due); state = steps.at(-1)!.state) {
+      if (steps.length - trace.steps.length === MAX_TICKS) return trace;
+      steps.push(this.#tickFrom(state));
+    }
+    return { ...trace, steps };
   }
 
   /** Records that a function throws at the end of an execution. */

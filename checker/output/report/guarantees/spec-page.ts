@@ -5,6 +5,7 @@ import { UNLIMITED } from '../../../language/model/parameters.ts';
 import type { Subject } from '../../../language/model/subject.ts';
 import { termName } from '../../../language/property/fairness.ts';
 import type { Property } from '../../../language/property/property.ts';
+import { shadowedSettings } from '../../../language/spec/environment.ts';
 import { faultSettingsOf } from '../../../language/spec/faults.ts';
 import { formatSetting, headingSettings } from '../../../language/spec/heading-settings.ts';
 import { asyncFaultsOf } from '../../../language/spec/late-start.ts';
@@ -65,7 +66,8 @@ const list = (items: readonly string[]): string =>
 /** The same sentences as in the report of a check. */
 function assumptions(spec: Spec, { scopes }: SpecResults): readonly string[] {
   const settings = scopes.map(({ parameters }) => ({ ...spec, parameters }));
-  return [...assumptionsOf(spec.choices, settings), ...omittedActions(spec.without)];
+  const shadowed = shadowedSettings(spec.model, spec.bounds);
+  return [...assumptionsOf(spec.choices, settings, shadowed), ...omittedActions(spec.without)];
 }
 
 /** The cells must be escaped. A table without rows is left out. */

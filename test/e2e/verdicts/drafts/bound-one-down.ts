@@ -20,8 +20,16 @@ const mirror = system({
     ),
 });
 
-export const mirrorSpec = spec(mirror, {
-  about: 'a mirror survives one failure at a time',
-  bounds: { failed: atMostOverall(1, ({ hasData }) => hasData.filter((one) => !one).length) },
-  properties: [invariant('the data survives', ({ hasData }) => hasData.includes(true))],
+const mirrorWith = (accept = {}) =>
+  spec(mirror, {
+    about: 'a mirror survives one failure at a time',
+    bounds: { failed: atMostOverall(1, ({ hasData }) => hasData.filter((one) => !one).length) },
+    properties: [invariant('the data survives', ({ hasData }) => hasData.includes(true))],
+    accept,
+  });
+
+export const mirrorSpec = mirrorWith();
+
+export const toleratedMirrorSpec = mirrorWith({
+  'bound-hides-violation: the data survives': 'one disk fails at a time',
 });

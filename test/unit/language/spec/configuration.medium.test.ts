@@ -164,7 +164,7 @@ describe('an unknown name is rejected with the most similar known one', () => {
       `"There is no parameter of clocks named "clock". Did you mean clocks?"`,
     );
     expect(refusal(undefined, { QQQQQQ: 3 })).toMatchInlineSnapshot(
-      `"There is no parameter of clocks named "QQQQQQ". Choose from: clocks, stuck, mode, latest, inFlight, loss, duplication, crash, restart, network, partition, pause, jump, late, byzantine, tornWrite, diskLoss, disconnect, overtake, jumpBy, synchronous, minLatency, maxLatency, drift, partitions, latency."`,
+      `"There is no parameter of clocks named "QQQQQQ". Choose from: clocks, stuck, mode, latest, inFlight, loss, duplication, crash, restart, network, partition, pause, jump, late, byzantine, tornWrite, diskLoss, disconnect, overtake, jumpBy, synchronous, minLatency, maxLatency, drift, partitions, equalMessages, latency."`,
     );
     expect(refusal(undefined, { tornWrites: 1 })).toContain('Did you mean tornWrite?');
     for (const name of ['constructor', 'toString', '__proto__', 'hasOwnProperty'])

@@ -47,6 +47,7 @@ test('a violation', () => {
           "taken": 0,
         },
       ],
+      "assumptions": [],
       "bytesPerState": 21,
       "complete": false,
       "depth": 7,

@@ -103,7 +103,7 @@ const houseSpec: Spec = spec(house, {
     ),
     deadlockFree('final for none', { final: each('visitor', () => false) }),
     deadlockFree('final everywhere', { final: () => true }),
-    deadlockFree('tested: final', { final: ({ ringer }) => ringer.first() === 2 }),
+    deadlockFree('never at rest', { final: ({ ringer }) => ringer.first() === 2 }),
   ],
 });
 
@@ -136,6 +136,7 @@ test('a property that holds vacuously is marked', async () => {
       "a trigger, and nobody to follow: role visitor has no process",
       "final for none: role visitor has no process",
       "final everywhere: every state is final",
+      "never at rest: every state allows a step, such as a periodic timer, so final is never tested",
     ]
   `);
   expect(await untestedIn(still)).toEqual(['no step is right: no transition changes the state']);

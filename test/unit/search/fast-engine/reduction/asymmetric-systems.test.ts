@@ -50,7 +50,7 @@ describe('a state-machine model that treats symmetric ids differently is reporte
         result: {of {voter-1: 1, voter-2: 0, voter-3: 1}, winner none}
         renamed (voter-1 is now voter-2, voter-2 is now voter-3, voter-3 is now voter-1): {of {voter-1: 1, voter-2: 0, voter-3: 0}, winner none}
         result: nothing
-      The second result must equal the first with the ids renamed. Look for code that compares an id with a constant, picks the first id of a list, sorts ids, or puts an id in a string, as the key of a plain object does (use a Map). If the asymmetry is intended, remove the symmetry declaration."
+      The second result must equal the first with the ids renamed. Look for code that compares an id with a constant, picks the first id of a list, sorts ids, or puts an id in a string, as the key of a plain object does (use an Immutable.js Map). If the asymmetry is intended, remove the symmetry declaration."
     `);
   });
 
