@@ -3,7 +3,15 @@
  * declarations can only export values whose types have exported names.
  */
 
-export type { AsyncBounds, LiveView, ParametersAndBounds, View } from './async/definition.ts';
+export type {
+  AsyncBounds,
+  DelayBudget,
+  FaultParameters,
+  LateStartBudget,
+  LiveView,
+  ParametersAndBounds,
+  View,
+} from './async/definition.ts';
 export type { FakePrisma } from './async/snapshot/built-in/prisma/prisma.ts';
 export type { Declaration } from './language/findings/declaration.ts';
 export type { CallHistory } from './language/linearizability/call-history.ts';
