@@ -17,6 +17,12 @@ test.each([
     'observed-remove-set-progress',
     'in the end all replicas have the same elements',
   ],
+  ['raft-vote-not-saved', 'raft', 'a server keeps its vote until its term ends'],
+  [
+    'two-phase-commit-decision-not-saved',
+    'two-phase-commit',
+    'the coordinator never changes its decision',
+  ],
 ])('the mistake %s fails %s', async (patch, spec, property) => {
   expect(await checkIn(copyOfCatalogue(patch), spec)).toMatchObject({
     code: 1,

@@ -68,12 +68,6 @@ test.each([
   ['reads-half-is-a-majority', 'raft-reads', 'what is applied is in the logs of a majority'],
   ['reads-stale-vote', 'raft-reads', 'at most one server leads in a term'],
   ['paxos-second-quorum', 'paxos', 'a ballot has one value'],
-  ['raft-vote-not-saved', 'raft', 'at most one leader is elected in a term'],
-  [
-    'two-phase-commit-decision-not-saved',
-    'two-phase-commit',
-    'all participants reach the same decision',
-  ],
   [
     'quorum-unsaved-write-back',
     'quorum',

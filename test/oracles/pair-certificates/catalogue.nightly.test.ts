@@ -25,9 +25,19 @@ const UNCONFIRMED: Readonly<Record<string, readonly string[]>> = {
   'raft-membership: two of three members leave, under any network': [READS_IS_UP],
   'raft-membership: any network': ['leaders have every committed entry', READS_IS_UP],
   'raft-membership: deep any network': ['leaders have every committed entry', READS_IS_UP],
+  'raft-membership: a command, under any network': [
+    'leaders have every committed entry',
+    READS_IS_UP,
+  ],
+  'raft-membership: deep, with a command': ['leaders have every committed entry', READS_IS_UP],
   'raft-one-server: any network': [READS_IS_UP],
   'raft-one-server: a server joins, under any network': [READS_IS_UP],
   'raft-one-server: deep any network': [READS_IS_UP],
+  'raft-one-server: a command, under any network': [
+    'leaders have every committed entry',
+    READS_IS_UP,
+  ],
+  'raft-one-server: deep, with a command': ['leaders have every committed entry', READS_IS_UP],
   'raft-snapshots: any network': [
     'followers have the entries that their leader counts as replicated',
   ],
