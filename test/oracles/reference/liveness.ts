@@ -189,7 +189,7 @@ function isAbout(transition: Transition, of: Json, { model }: Configuration): bo
 const isCalled = (transition: Transition, name: string): boolean =>
   !('action' in transition) &&
   (transition.kind === name ||
-    (transition.kind === 'notice' && name === 'deliver') ||
+    (transition.kind === 'notice' && ['deliver', 'onDisconnect'].includes(name)) ||
     (transition.kind === 'timer' && name === `timer ${transition.timer}`) ||
     (transition.kind === 'deliver' && name === `receive ${transition.message.kind}`));
 
