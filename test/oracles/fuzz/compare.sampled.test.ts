@@ -47,6 +47,16 @@ test.each([
     fault: 'a refinement sees the representative of a target',
   },
   { name: 'exits', seed: 5, fault: 'a fairness class is judged without its images' },
+  {
+    name: 'inbox-reads',
+    seed: 899_118_275,
+    fault: 'a new guard hides the pruned steps of an earlier state',
+  },
+  {
+    name: 'symmetric-sockets',
+    seed: 899_108_822,
+    fault: 'the oracle ignores fairness to onDisconnect',
+  },
 ])('it also agrees on a model that differs if $fault', async ({ name, seed }) => {
   const family = FAMILIES.find((one) => one.name === name)!;
   expect(await compare(family, seed)).toEqual({ searches: family.trials });
