@@ -30,7 +30,7 @@ export type {
 export type { Protocol, ProtocolDefinition, Vocabulary } from './language/model/protocol.ts';
 export type { Clock, Role } from './language/model/role.ts';
 export type { Rule } from './language/model/rules.ts';
-export type { Subject } from './language/model/subject.ts';
+export type { ProtocolSubject, Subject, SystemSubject } from './language/model/subject.ts';
 export type { Behaviour, System } from './language/model/system.ts';
 export type { Because, Verdict } from './language/property/because.ts';
 export type { Fairness, RoleTerm } from './language/property/fairness.ts';
