@@ -47,12 +47,12 @@ const SPACES: readonly Space[] = [
     ],
   },
   {
-    // The change of a member of three begins in the first term.
+    // The change of a member of three begins in the first term, and no client sends a command.
     spec: raftMembershipSpec,
     set: { staying: 2, maxTerm: 1 },
     states: 20_385,
     transitions: 37_888,
-    unreachable: ['one server has replaced another'],
+    unreachable: ['one server has replaced another', 'a command is committed during a change'],
   },
 ];
 
