@@ -1,1 +1,0 @@
-export { runHere } from '../../../../../checker/commands/cli/node.ts';
