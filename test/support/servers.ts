@@ -160,6 +160,8 @@ export interface RedisServer {
   readonly port: number;
   /** Runs a command with all rights, and returns its output. */
   command(...words: readonly string[]): string;
+  /** Marks a database as meant for tests, which `redis(url)` requires, and returns its URL for a user with all rights. */
+  markForTests(database?: number): string;
   /** Suspends the server, whose connections stay open. Returns a function that resumes it. */
   pause(): () => void;
   kill(): Promise<void>;
@@ -190,11 +192,16 @@ export async function redisServer(
   const startAgain = async () => {
     server = await start();
   };
+  const command = (...words: readonly string[]) =>
+    execFileSync('redis-cli', ['-p', `${port}`, ...words], { encoding: 'utf8' });
   return {
     url: `redis://holds:p%40w@127.0.0.1:${port}`,
     port,
-    command: (...words) =>
-      execFileSync('redis-cli', ['-p', `${port}`, ...words], { encoding: 'utf8' }),
+    command,
+    markForTests(database = 0) {
+      command('-n', `${database}`, 'SET', 'holds:test', '1');
+      return `redis://127.0.0.1:${port}/${database}`;
+    },
     pause() {
       server.kill('SIGSTOP');
       return () => server.kill('SIGCONT');

@@ -47,7 +47,7 @@ export function postgres<Data = Tables>(
 /**
  * Declares a real Redis database for the `world` of `inEveryOrder`. Every execution starts with the keys that the database had when the
  * check began, and Holds restores them afterwards.
- * @param url the connection URL. The database must be empty, or have the key `holds:test`.
+ * @param url the connection URL. The database must have the key `holds:test`, which marks it as meant for tests.
  */
 export function redis<Data = Keys>(url: string | undefined): Server<Data> {
   watchSockets();

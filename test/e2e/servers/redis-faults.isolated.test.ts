@@ -134,6 +134,7 @@ describe.skipIf(missingRedis)('a real Redis client', () => {
 describe.skipIf(missingRedis)('a check with a real server', () => {
   test('tries late calls to a fake beside it', async () => {
     server.command('del', 'n');
+    server.markForTests();
     const cache = redis(`redis://${HOST}:${server.port}`);
     const client = clientOf(server.port);
     await client.ping();

@@ -98,14 +98,14 @@ async function observe(client: Redis, line: string): Promise<readonly string[]> 
       );
       observed.push(`${name} ${args.join(' ')}: ${text}`);
     }
-  await client.flushdb();
+  await client.multi().flushdb().set('holds:test', 1).exec();
   return observed;
 }
 
 test.skipIf(missingRedis)(
   'rewritten commands behave as without Holds, also if they are malformed',
   async () => {
-    const url = `redis://127.0.0.1:${(await redisServer({ appendonly: 'no', save: '' })).port}`;
+    const url = (await redisServer({ appendonly: 'no', save: '' })).markForTests();
     const world = { cache: redis(url) };
     const client = new Redis(url);
     onTestFinished(() => client.disconnect());

@@ -18,7 +18,10 @@ beforeAll(async () => {
   [one, two] = [new Redis(url), new Redis(url)];
   await Promise.all([one.ping(), two.ping()]);
 });
-beforeEach(() => void server.command('FLUSHALL'));
+beforeEach(() => {
+  server.command('FLUSHALL');
+  server.markForTests(3);
+});
 afterAll(async () => {
   await Promise.all([one.quit(), two.quit()]);
   await endServers();

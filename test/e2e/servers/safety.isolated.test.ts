@@ -1,4 +1,4 @@
-import { spawn } from 'node:child_process';
+import { execSync, spawn } from 'node:child_process';
 import { once } from 'node:events';
 import { createServer } from 'node:net';
 import { setTimeout } from 'node:timers/promises';
@@ -37,6 +37,7 @@ beforeAll(async () => {
 beforeEach(async () => {
   await db.seed('CREATE TABLE notes (id int); INSERT INTO notes VALUES (1)');
   cache.command('FLUSHALL');
+  cache.markForTests();
 });
 afterAll(() => Promise.all([db.stop(), endServers()]));
 
@@ -69,7 +70,6 @@ function redisOf(url: string): Redis {
 const unsaved = () => ({ db: postgres(db.url, { reset: () => undefined }) });
 
 test('the counters of writes notice an accepted check', async () => {
-  cache.command('SET', 'holds:test', '1');
   const before = await writes();
   expect(await refusalOf({ db: postgres(db.url), cache: redis(redisUrl) })).toBe('accepted');
   for (const [index, count] of (await writes()).entries()) expect(count).not.toEqual(before[index]);
@@ -107,14 +107,25 @@ test('Holds rejects, without a write, a role without the rights to restore it', 
 });
 
 test('Holds rejects, without a write, a Redis database with keys, and the PostgreSQL beside it', async () => {
-  cache.command('SET', 'customer', 'precious');
-  const world = { db: postgres(db.url), cache: redis(redisUrl) };
-  expect(await refusalWithoutWrite(world)).toContain('empty or has the key holds:test');
+  cache.command('-n', '4', 'SET', 'customer', 'precious');
+  const world = { db: postgres(db.url), cache: redis(`${redisUrl}/4`) };
+  expect(await refusalWithoutWrite(world)).toContain('the key holds:test. This one has 1 key.');
 });
+
+test.each(['', 'all:hush@'])(
+  'Holds rejects, without a write, an empty Redis database until the command that it prints has run (login "%s")',
+  async (login) => {
+    cache.command('ACL', 'SETUSER', 'all', 'on', '>hush', '~*', '&*', '+@all');
+    const world = { cache: redis(`redis://${login}127.0.0.1:${cache.port}/4`) };
+    const message = await refusalWithoutWrite(world);
+    expect(message).toContain('the key holds:test. This one is empty.');
+    execSync(message.split('\n').at(-1) ?? '', { input: 'hush\n' });
+    expect(await refusalOf(world)).toBe('accepted');
+  },
+);
 
 test('Holds rejects, without a write, a Redis user without the rights to restore it', async () => {
   cache.command('ACL', 'SETUSER', 'weak', 'on', '>hush', '~*', '+@all', '-flushdb');
-  cache.command('SET', 'holds:test', '1');
   const world = { cache: redis(redisUrl.replace('//', '//weak:hush@')) };
   expect(await refusalWithoutWrite(world)).toContain('FLUSHDB command: NOPERM');
 });
@@ -142,10 +153,12 @@ test.each(['new', 'open'])(
 
 test('Holds rejects, without a write, another database of a Redis server in the world', async () => {
   const client = redisOf(`${redisUrl}/2`);
-  const world = { cache: redis(`${redisUrl}/1`) };
-  expect(await refusalWithoutWrite(world, () => client.multi().set('a', 1).exec())).toContain(
+  const world = { cache: redis(cache.markForTests(1)) };
+  expect(await refusalOf(world, () => client.multi().set('a', 1).exec())).toContain(
     '/2, which is not in the world',
   );
+  // Holds restores the mark of its own database, so the server's counter of writes moves.
+  expect(cache.command('-n', '2', 'DBSIZE')).toBe('0\n');
 });
 
 test('Holds rejects, without a write, a client that asks for TLS', async () => {
@@ -162,9 +175,8 @@ test('Holds rejects, without a write, statements and commands that reach beyond 
   cache.command('-n', '5', 'SET', 'customer', 'precious');
   const client = redisOf(redisUrl);
   const flush = () => client.multi().flushall().exec();
-  expect(await refusalWithoutWrite({ cache: redis(redisUrl) }, flush)).toContain(
-    'ann sends FLUSHALL,',
-  );
+  expect(await refusalOf({ cache: redis(redisUrl) }, flush)).toContain('ann sends FLUSHALL,');
+  expect(cache.command('-n', '5', 'GET', 'customer')).toBe('precious\n');
 });
 
 test.each(['postgres', 'old', 'plain'])('Holds logs in with the password of %s', async (user) => {
@@ -261,7 +273,7 @@ test.each(['exit', 'SIGINT', 'SIGKILL'] as const)('nothing is left after %s', as
   if (ending !== 'exit') child.kill(ending);
   expect(await ended).toEqual(ending === 'exit' ? [3, null] : [null, ending]);
   await expect.poll(notes, { timeout: 20_000 }).toEqual([{ id: 1 }]);
-  await expect.poll(() => cache.command('DBSIZE').trim(), { timeout: 20_000 }).toBe('0');
+  await expect.poll(() => cache.command('KEYS', '*'), { timeout: 20_000 }).toBe('holds:test\n');
   const sessions = () =>
     db.sql('postgres', "SELECT query FROM pg_stat_activity WHERE datname = 'app_test'");
   await expect.poll(sessions, { timeout: 20_000 }).toEqual([]);

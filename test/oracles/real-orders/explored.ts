@@ -14,7 +14,7 @@ let url: string;
 let client: Redis;
 
 export async function connect(): Promise<void> {
-  url = `redis://127.0.0.1:${(await redisServer({ appendonly: 'no' })).port}`;
+  url = (await redisServer({ appendonly: 'no' })).markForTests();
   client = new Redis(url);
   await client.ping();
 }
