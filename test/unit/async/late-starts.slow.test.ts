@@ -186,13 +186,13 @@ describe.each(EXECUTORS)('the executions, with %s', (_, isLive) => {
 describe.each(EXECUTORS)('the setting, with %s', (_, isLive) => {
   const specOf = specsWith(isLive);
 
-  test('a pass without it lists it, and its results do not mention it', async () => {
+  test('a pass without it lists it', async () => {
     const plain = specOf({ ann: oncePerDay, bob: oncePerDay });
     const { text } = await checkCommand(plain);
     expect(text).toMatch(/Not checked: [^.]*; late starts \(--set lateStart=1\)/);
     const json = JSON.parse((await checkCommand(plain, '--format', 'json')).out);
     expect(json.untriedFaults).toContain('lateStart');
-    expect(json.parameters).not.toHaveProperty('lateStart');
+    expect(json.parameters).toHaveProperty('lateStart', 0);
   });
 
   test('faults, a scope and a variant can set it', async () => {
