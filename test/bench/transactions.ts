@@ -15,7 +15,7 @@ export async function measureTransactions() {
       'CREATE TABLE accounts (id int PRIMARY KEY, balance int); INSERT INTO accounts VALUES (1, 100), (2, 100), (3, 100)',
     );
     process.env['DATABASE_URL'] = server.url;
-    const { report, ...usage } = await run('test/bench/models/transfers.ts --set interruptions=99');
+    const { report, ...usage } = await run('test/bench/models/transfers.ts --set preemptions=99');
     const executions = report.states;
     return { executions, ...usage, executionsPerSecond: executions / report.seconds };
   } finally {

@@ -41,7 +41,7 @@ ignoreClosedPipe();
 try {
   await setUpProject(process.argv.slice(2));
 } catch (error) {
-  // The packages of a clone may be those of an earlier version.
+  // The packages of a clone may be missing or outdated.
   const remedy = error.code === 'ERR_MODULE_NOT_FOUND' ? `\nRun npm install in ${CLONE}.` : '';
   process.stderr.write(`${error.message}${remedy}\n`);
   process.exitCode = 2;

@@ -1,15 +1,10 @@
-/** A file is written as a draft and then renamed, so that nobody reads half of it. */
-
-import { basename } from 'node:path';
-
-/** The name of the drafts of this process. */
-export const DRAFT_NAME = `.draft-${process.pid}`;
+import { writerOfDraft } from '../../loading/write-atomically.cjs';
 
 /** Whether a file is the draft of a process that was killed while it wrote. */
 export function isAbandonedDraft(path: string): boolean {
-  const pid = Number(/^\.draft-(\d+)$/.exec(basename(path))?.[1]);
+  const pid = writerOfDraft(path);
   // This process writes synchronously, but in a container an earlier one may have had its id.
-  return pid === process.pid || (pid > 0 && hasEnded(pid));
+  return pid === process.pid || (pid !== undefined && hasEnded(pid));
 }
 
 function hasEnded(pid: number): boolean {

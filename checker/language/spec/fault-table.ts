@@ -38,7 +38,7 @@ interface FaultDescription {
   readonly revealedBy?: ProtocolFault;
   /** Whether `network: 'any'` applies its budget, includes its effects without a budget, or rejects it. */
   readonly inAnyNetwork: 'budgeted' | 'included' | 'rejected';
-  /** Whether an asymmetric model with this fault is searched without reduction, as in the first release, instead of being rejected. */
+  /** Whether an asymmetric model with this fault is searched without reduction instead of being rejected. */
   readonly allowsAsymmetry?: true;
   /** Its position among the faults that a pass suggests. Most systems are meant to tolerate the first ones. Default: next to last. */
   readonly priority?: number;

@@ -3,6 +3,7 @@ import { UsageError } from '../../language/errors.ts';
 import { configure } from '../../language/spec/configuration.ts';
 import { settingsToRepeat } from '../../language/spec/effective-settings.ts';
 import type { Spec } from '../../language/spec/spec.ts';
+import { decodeUtf8 } from '../../loading/utf8.mjs';
 import { traceFromJson } from '../../output/render/trace-json.ts';
 import { executionsOfTrace } from '../../search/trace/replay.ts';
 import { type TestCase, toCoverageScope } from './test-cases.ts';
@@ -17,7 +18,7 @@ export function loadCounterexample(spec: Spec, file: string): TestCase {
     throw new UsageError(
       `runsToDrive: the file ${file} does not exist. The path is relative to the folder in which the tests run.`,
     );
-  const trace = traceFromJson(readFileSync(file, 'utf8'));
+  const trace = traceFromJson(decodeUtf8(readFileSync(file)));
   if (trace.spec !== spec.name)
     throw new UsageError(`runsToDrive: ${file} is a trace of ${trace.spec}, not of ${spec.name}.`);
   const { variant, property } = trace;

@@ -68,7 +68,7 @@ function scopeOfTrace(configurations: readonly Configuration[], files: Files) {
   if (first?.variant === undefined || first.search !== undefined || second === undefined)
     return undefined;
   const trace = readCommittedTrace(first.spec, first.variant, files);
-  // An earlier version may have had fewer settings.
+  // The trace may have fewer settings than the scope.
   const settings = Object.entries(trace?.parameters ?? {});
   const scope = configurations.find(({ parameters }) =>
     settings.every(([name, value]) => parameters[name] === value),

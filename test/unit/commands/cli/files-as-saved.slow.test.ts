@@ -34,6 +34,6 @@ test('files are the same with the line ends and the byte-order mark of Windows',
   expect(await run([trace], 'replay')).toEqual({
     code: 2,
     out: '',
-    err: `${trace} cannot be read: it is encoded as UTF-16; save it as UTF-8.\n`,
+    err: `${trace} cannot be read: it is not UTF-8 text; save it as UTF-8, without compression.\n`,
   });
 });

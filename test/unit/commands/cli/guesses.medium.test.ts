@@ -13,20 +13,9 @@ const specs = [
 const check = (line: string, outside = {}) => run(['check', ...line.split(' ')], specs, outside);
 
 test.each([
-  ['2pc', 'Did you mean two-phase-commit?'],
-  ['list', 'To list the specs, run: npm run check\n'],
-  ['--list', 'To list the specs, run: npm run check\n'],
-  ['lock', 'These are related:\n  Locks: lock-server, fencing\n'],
-  ['room --dfs', 'Did you mean --strategy dfs?'],
-  ['room --no-symmetry', 'Did you mean --symmetry off?'],
-  ['room --depth 10', 'Did you mean --max-depth?'],
-  ['room --guests 3', 'write --set guests=3.'],
-  ['room --guests=3', 'write --set guests=3.'],
-  ['lock-server --partition 1', 'write --set partition=1.'],
-  ['room --servers 5', 'room has no setting of that name. For the options, see --help.\n'],
-  ['lock-server --nodes 3', 'processes:\n  npm run check lock-server -- --set clients=3\n'],
-  ['lock-server 3', 'processes:\n  npm run check lock-server -- --set clients=3\n'],
-  ['3', 'There is no spec named "3". To list the specs'],
+  ['two-phase', 'Did you mean two-phase-commit?'],
+  ['room --max-dept 10', 'Did you mean --max-depth?'],
+  ['room --guests 3', "Unknown option '--guests'."],
   ['room --show nothing', 'There is no witness of room named "nothing".'],
   ['fencing --scope x', 'Choose from:\n  one, alone\n  two\n'],
   ['lock-server --set qqqqq=5', ' partition,'],
@@ -85,42 +74,19 @@ test('--all names a new spec, and the command that updates only that one', async
   expect(out).not.toContain('out of date');
 });
 
-const underNpm = (line: string, environment: Record<string, string>) =>
-  check(line, { environment, npmOptions: optionsConsumedByNpm(environment) });
-
-test.each<[string, Record<string, string>, number, string]>([
-  ['room', { npm_config_guests: '3' }, 0, 'room -- --set guests=3'],
-  ['room', { npm_config_guests: 'max' }, 0, 'room -- --set guests=VALUE'],
-  ['room 3', { npm_config_guests: 'true' }, 2, 'room -- --set guests=VALUE'],
-  ['room', { npm_config_locked: '' }, 0, 'room -- --set locked=false'],
-  ['lock-server', { npm_config_tornwrite: '1' }, 0, 'lock-server -- --set tornWrite=1'],
-  ['room', { npm_config_symmetry: '' }, 2, 'room -- --symmetry=off'],
-])(
-  'check %s with %j exits with %i, and names the -- that may be missing',
-  async (line, environment, code, command) => {
-    expect(await underNpm(line, environment)).toMatchObject({
-      code,
-      err: expect.stringContaining(`npm run check ${command}\n`),
-    });
-  },
-);
-
-test('settings of npm itself, and those that a script passes on, stop nothing', async () => {
-  const environment = {
-    npm_config_loglevel: 'silent',
-    npm_config_depth: '0',
-    npm_config_guests: '3',
-  };
-  expect((await underNpm('room --set guests=3', environment)).code).toBe(0);
+test.each([
+  [{ npm_config_strict: 'true' }, '--strict'],
+  [{ npm_config_symmetry: '' }, '--no-symmetry'],
+])('with %j, npm has consumed an option, so nothing is checked', async (environment, option) => {
+  expect(await check('room', { npmOptions: optionsConsumedByNpm(environment) })).toMatchObject({
+    code: 2,
+    out: '',
+    err: expect.stringContaining(`npm consumed ${option} instead of passing it on.`),
+  });
 });
 
-test.each([
-  [{ npm_config_threads: '4' }, '--workers'],
-  [{ npm_config_depth: '10' }, '--max-depth'],
-  [{ npm_config_force: 'true', npm_config_loglevel: 'silent' }, '--strategy=dfs'],
-])('%j may be meant for npm, so the check runs with a warning', async (environment, option) => {
-  expect(await underNpm('room', environment)).toMatchObject({
-    code: 0,
-    err: expect.stringContaining(`use ${option}.`),
-  });
+test("npm's own settings are not taken for options", () => {
+  expect(optionsConsumedByNpm({ npm_config_loglevel: 'silent', npm_config_depth: '0' })).toEqual(
+    [],
+  );
 });

@@ -1,6 +1,5 @@
 import { execFileSync } from 'node:child_process';
 import { expect, onTestFinished, test } from 'vitest';
-import { parseCommandLine } from '../../../../checker/commands/cli/arguments.ts';
 import {
   commandLine,
   setPlatform,
@@ -42,19 +41,6 @@ test('on Windows, typographic quotes count as quotes', () => {
     "'the “leader” is alive'",
     "'costs $5, isn’’t free'",
   ]);
-});
-
-test.each([
-  [['raft', 'no-vote'], ['--variant'], ': npm run check raft -- --variant no-vote'],
-  [
-    ['raft', 'a crash', '--details'],
-    ['--scope', '--strict'],
-    ': npm run check raft -- --strict --scope "a crash" --details',
-  ],
-  [['1/4'], ['--all', '--shard'], ': npm run check -- --all --shard 1/4'],
-  [['raft', 'a', 'b'], ['--variant', '--scope'], 'keep their values as you typed them.'],
-])('the advice keeps the arguments %j if npm has consumed %j', (args, consumed, advice) => {
-  expect(() => parseCommandLine(['check', ...args], consumed)).toThrow(advice);
 });
 
 test('--mutate suggests a command that finds a spec outside specs/', async () => {

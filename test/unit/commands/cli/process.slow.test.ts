@@ -23,7 +23,7 @@ test.each([
   [['raft', '--set', 'servers=zero'], 'Try servers=3.'],
   [['raft', '--set', 'servers=99'], 'Try servers=5.'],
   [['raft', '--variant', 'nosuch'], 'There is no variant of raft named "nosuch".'],
-  [['raft', '--', '--max-states', '-5'], 'Try --max-states 1.'],
+  [['raft', '--', '--max-states', '-5'], 'expected an integer of at least 1.'],
   [['raft', '--set', 'nosuch=1'], 'There is no parameter of raft named "nosuch".'],
   [['raft', '--format', 'xml'], '--format xml is invalid'],
 ])('%j: 2, in one line and without a stack trace', async (args, said) => {

@@ -110,16 +110,6 @@ test('--mutate finds a rule without effect, and a missing scope', async () => {
   );
 });
 
-test('--ablate is the former name of --mutate, and the help does not list it', async () => {
-  expect(await checked('tickets --ablate')).toEqual(await checked('tickets --mutate'));
-  expect((await checked('tickets --ablate --all')).err).toBe(
-    '--all cannot be combined with --mutate.\n',
-  );
-  const { out } = await checked('--help');
-  expect(out).toContain('--mutate');
-  expect(out).not.toContain('ablate');
-});
-
 test('--mutate accepts reasons from the spec, and --shard', async () => {
   const explained: Spec = {
     ...ticketSpec,

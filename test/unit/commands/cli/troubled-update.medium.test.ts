@@ -103,8 +103,9 @@ test('an obsolete file that cannot be removed is named, and the others are remov
 
 test('only the drafts of processes that have ended are removed', async () => {
   const { pid } = spawnSync(process.execPath, ['--version']);
-  const kept = [`${FOLDER}/.draft-${process.ppid}`, `${FOLDER}/.draft-notes`];
-  const abandoned = [`${FOLDER}/.draft-${pid}`, `counterexamples/.draft-${process.pid}`];
+  const draftOf = (writer: number) => `.draft-${writer}-${crypto.randomUUID()}`;
+  const kept = [`${FOLDER}/${draftOf(process.ppid)}`, `${FOLDER}/.draft-notes`];
+  const abandoned = [`${FOLDER}/${draftOf(pid)}`, `counterexamples/${draftOf(process.pid)}`];
   const files = new Map([...kept, ...abandoned].map((path) => [path, '{']));
   expect((await update({ files })).code).toBe(0);
   expect([...files.keys()].filter((path) => path.includes('.draft'))).toEqual(kept);

@@ -65,11 +65,10 @@ test.each([
     'check room --set guests=2 locked=false',
     'Each setting needs its own --set: --set locked=false',
   ],
-  ['check room –all', '–all starts with a typographic dash. Use two hyphens: --all.'],
   ['check ROOM', 'There is no spec named "ROOM". Did you mean room?'],
   [
     'check room --max-states 10,000',
-    '--max-states 10,000 is invalid: expected an integer of at least 1. Try --max-states 10000.',
+    '--max-states 10,000 is invalid: expected an integer of at least 1.',
   ],
   [
     'check room --sweep guest=1,2',
@@ -81,21 +80,15 @@ test.each([
     'check room --strategy dfs --disk folder',
     '--disk requires a breadth-first search with the fast engine.',
   ],
-  [
-    'check room --max-states -5',
-    '--max-states -5 is invalid: expected an integer of at least 1. Try --max-states 1.',
-  ],
+  ['check room --max-states -5', '--max-states -5 is invalid: expected an integer of at least 1.'],
   [
     'check room --max-depth deep',
-    '--max-depth deep is invalid: expected an integer of at least 1. Try --max-depth 1.',
+    '--max-depth deep is invalid: expected an integer of at least 1.',
   ],
-  [
-    'check room --max-seconds 0',
-    '--max-seconds 0 is invalid: expected an integer of at least 1. Try --max-seconds 1.',
-  ],
+  ['check room --max-seconds 0', '--max-seconds 0 is invalid: expected an integer of at least 1.'],
   [
     'check room --seed 4294967296',
-    '--seed 4294967296 is invalid: expected an integer of at most 4294967295. Try --seed 4294967295.',
+    '--seed 4294967296 is invalid: expected an integer of at most 4294967295.',
   ],
   [
     'check room --workers 2 --strategy dfs',
@@ -109,9 +102,8 @@ test.each([
   ['check room --format xml', '--format xml is invalid: expected text or json.'],
   ['check room --disk ', '--disk is empty: expected a folder name.'],
   ['check room --formt json', "Unknown option '--formt'. Did you mean --format?"],
-  ['check room --dot', "Unknown option '--dot'. Did you mean --output dot=FILE?"],
-  ['check room --svg a.svg', "Unknown option '--svg'. Did you mean --output svg=FILE?"],
-  ['replay a.json --dot', "Unknown option '--dot'. Did you mean --output dot=FILE?"],
+  ['check room --ablate', "Unknown option '--ablate'. Did you mean one of --mutate, --update?"],
+  ['check room --compact', "Unknown option '--compact'. See --help."],
   ['check room --zzzzzzzzzz', "Unknown option '--zzzzzzzzzz'. See --help."],
   ['check room --variant', "Option '--variant <name>' argument missing."],
   [
@@ -129,14 +121,8 @@ test.each([
     'explore',
     'Name a spec or a saved trace: npm run explore NAME, or npm run explore counterexamples/NAME/TRACE.json. To list the specs, run npm run check.',
   ],
-  [
-    'explore room --port http',
-    '--port http is invalid: expected an integer of at least 1024. Try --port 1024.',
-  ],
-  [
-    'explore room --port 70000',
-    '--port 70000 is invalid: expected an integer of at most 65535. Try --port 65535.',
-  ],
+  ['explore room --port http', '--port http is invalid: expected an integer of at least 1024.'],
+  ['explore room --port 70000', '--port 70000 is invalid: expected an integer of at most 65535.'],
   ['explore rom', 'There is no spec named "rom". Did you mean room?'],
   ['explore room --scope nosuch', 'There is no scope of room named "nosuch". None are available.'],
   ['replay', "Missing required argument 'file'."],
@@ -164,7 +150,7 @@ test('an option that npm has taken is reported', async () => {
   });
   expect(code).toBe(2);
   expect(err).toBe(
-    "npm consumed --variant=unlocked instead of passing it on. Put options after -- (in PowerShell, write '--'): npm run check room -- --variant=unlocked\n",
+    "npm consumed --variant=unlocked instead of passing it on. Put options after -- (in PowerShell, write '--').\n",
   );
 });
 

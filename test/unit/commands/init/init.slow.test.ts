@@ -97,7 +97,11 @@ test.each([
 
 test.each([
   ['no JSON', { 'package.json': '{ "name": ' }, 'package.json is not valid JSON: '],
-  ['UTF-16', { 'package.json': Buffer.from(MANIFEST, 'utf16le') }, 'it is encoded as UTF-16'],
+  [
+    'UTF-16',
+    { 'package.json': Buffer.from(`\ufeff${MANIFEST}`, 'utf16le') },
+    'it is not UTF-8 text',
+  ],
   [
     'no room for a folder',
     { specs: '', '.holds': '' },

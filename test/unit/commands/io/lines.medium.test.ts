@@ -36,13 +36,16 @@ test.each([
   expect(linesIn(bytes)).toEqual(lines);
 });
 
+const NOT_UTF8 = 'it is not UTF-8 text';
+
 test.each([
-  ['it is compressed with gzip; decompress it first', gzipSync('a\n')],
-  ['it is encoded as UTF-16', Buffer.from('a\nb\n', 'utf16le')],
+  [NOT_UTF8, gzipSync('a\n')],
+  [NOT_UTF8, Buffer.from('\ufeffa\nb\n', 'utf16le')],
+  ['line 1 contains zero bytes. Save the file as UTF-8', Buffer.from('a\nb\n', 'utf16le')],
   ['line 1 contains zero bytes', bytesOf('\0'.repeat(9), 'a\n')],
   ['line 3 contains zero bytes', bytesOf('a\nb\nc', '\0'.repeat(9), 'd\n')],
-  ['line 2 is not valid UTF-8', bytesOf('a\ncaf', [0xe9], ' au lait')],
-  ['line 2049 is not valid UTF-8', bytesOf(`${'x'.repeat(1000)}\n`.repeat(2048), [0xe9], '\n')],
+  [NOT_UTF8, bytesOf('a\ncaf', [0xe9], ' au lait')],
+  [NOT_UTF8, bytesOf(`${'x'.repeat(1000)}\n`.repeat(2048), [0xe9], '\n')],
 ])('a file that is not text is rejected with the cause: %s', (cause, bytes) => {
   expect(() => linesIn(bytes)).toThrow(`a.log cannot be read: ${cause}`);
 });

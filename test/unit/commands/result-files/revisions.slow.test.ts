@@ -22,15 +22,17 @@ const model = protocol({
       count: 1,
       role: role({ initial: () => step(0, Array(puts).fill(send('store', { kind: 'put' }))) }),
     },
-    store: { count: 1, role: role({ initial: () => 0, on: { put: (count) => step(count + 1) } }) },
+    store: {
+      count: 1,
+      role: role({ initial: () => 0, on: { put: (count) => step(Math.min(count + 1, puts)) } }),
+    },
   }),
 });
 
 const puts = (crash: number): Spec =>
   spec(model, {
     about: 'an example',
-    network: 'fifo',
-    connections: 'all',
+    network: 'any',
     faults: { crash },
     properties: [
       invariant(
@@ -54,26 +56,21 @@ test.each<[string, number, Changes]>([
   ['a longer counterexample of this revision', 1, { isEarlier: false, steps: 3 }],
   ['other counts of an earlier revision', 0, { isEarlier: true, states: 100 }],
   ['a longer counterexample of an earlier revision', 0, { isEarlier: true, steps: 3 }],
-  ['a shorter counterexample of an earlier revision', 1, { isEarlier: true, steps: 1 }],
+  ['a shorter counterexample of an earlier revision', 0, { isEarlier: true, steps: 1 }],
   ['another verdict of an earlier revision', 1, { isEarlier: true, status: 'violated' }],
   ['a stronger guarantee of an earlier revision', 1, { isEarlier: true, crash: 2 }],
 ])('saved results with %s give exit code %i', async (_, code, changes) => {
   const { files } = await run(['check', '--all', '--update'], [puts(changes.crash ?? 1)]);
   const [saved] = JSON.parse(files.get(PATH) ?? '');
   const { scopes, variants, properties } = saved;
-  expect(variants).toMatchObject([{ steps: 2, revisions: ['ended connections are read'] }]);
+  expect(variants).toMatchObject([{ steps: 2, coveringRevision: expect.any(Number) }]);
   scopes[0].states = changes.states ?? scopes[0].states;
   variants[0].steps = changes.steps ?? 2;
   properties[0].status = changes.status ?? 'holds';
-  if (changes.isEarlier) for (const search of [...scopes, ...variants]) delete search.revisions;
+  if (changes.isEarlier)
+    for (const search of [...scopes, ...variants]) search.coveringRevision -= 1;
   files.set(PATH, JSON.stringify([saved]));
   expect((await run(['check', '--all'], [puts(1)], { files })).code).toBe(code);
-});
-
-test('a search that no change affects has no revision', async () => {
-  const { files } = await run(['check', '--all', '--update'], [puts(0)]);
-  expect(files.get(PATH)).toContain('"states"');
-  expect(files.get(PATH)).not.toContain('revisions');
 });
 
 test('a guided variant may exceed its state limit only if an earlier portfolio made its result', async () => {

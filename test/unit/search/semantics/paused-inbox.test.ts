@@ -126,17 +126,12 @@ test.each(['fast', 'reference'] as const)('the same in the engine %s', async (en
   expect(properties).toMatchObject([{ status: 'reached', path: { steps: { length: 5 } } }]);
 });
 
-test('a trace in which a tick dropped them does not replay, and the difference says why', () => {
+test('a trace in which a tick dropped them does not replay', () => {
   const configuration = configure(askingSpec);
   const trace = findTrace(configuration, LATE);
   const old = {
     ...trace,
     steps: trace.steps.filter(({ transition }) => transition.kind !== 'deliver'),
   };
-  expect(replayTrace(old, configuration)).toMatchObject({
-    verdict: 'differs',
-    differences: expect.arrayContaining([
-      'This trace may come from an earlier version of Holds, in which a tick consumed the messages waiting for a paused process.',
-    ]),
-  });
+  expect(replayTrace(old, configuration).verdict).toBe('differs');
 });
