@@ -86,7 +86,7 @@ export async function checkSpec(
     ...combined,
     kind: model.kind,
     violates: expected,
-    hasDeclaredSettings: configurations.every((scope) => scope.hasDeclaredSettings),
+    isOneOfSeveral: configurations[0]!.isOneOfSeveral,
     uncheckedProperties: configurations[0]!.unchecked?.map(({ name }) => name),
     omittedScopes: configurations[0]!.omittedScopes,
     // With `--for`, the unstarted scopes are searched later.

@@ -71,7 +71,7 @@ async function checkInterrupted(limit: number) {
     [configuration],
     [await checkConfiguration(configuration, searching('bfs', { signal }))],
   );
-  const answer = { ...found, violates: undefined, hasDeclaredSettings: true, limits: {}, seed: 1 };
+  const answer = { ...found, violates: undefined, limits: {}, seed: 1 };
   return {
     ...found,
     configuration,

@@ -1,3 +1,4 @@
+import { runInThisContext } from 'node:vm';
 import { expect } from 'vitest';
 import type { Checked, CheckOptions } from '../../../checker/commands/library/check.ts';
 import { matchers } from '../../../checker/commands/library/matchers.ts';
@@ -28,4 +29,11 @@ export async function expectVerdict(
     if (!pass) expect(message().toUpperCase()).toContain(verdict);
   });
   return text;
+}
+
+/** The spec with the `accept` line of its report, evaluated as if it had been pasted. */
+export function withPrintedAccept(subject: Spec, report: string): Spec {
+  const [line] = report.match(/accept: \{.*?'the reason' \},/) ?? [];
+  expect(line, report).toBeDefined();
+  return { ...subject, ...runInThisContext(`({ ${line} })`) };
 }

@@ -13,6 +13,7 @@ import {
   spec,
   system,
   vocabulary,
+  weak,
 } from '../../../checker/index.ts';
 import type { SystemSubject } from '../../../checker/language/model/subject.ts';
 import { run } from '../../unit/commands/cli/fake-io.ts';
@@ -47,7 +48,7 @@ const party = protocol({
 
 const partySpec: Spec = spec(party, {
   about: 'a host who greets everybody at once',
-  properties: [],
+  properties: [invariant('there are chairs', ({ host }) => host.includes(3))],
   bounds: { chairs: atMost(3, 'host', (chairs) => chairs), inFlight: messagesInFlight(2) },
 });
 
@@ -96,7 +97,8 @@ test('a search that ends before it has counted all initial states does not decid
   });
   const inside = eventually<SystemSubject<{ at: number }>>(
     'somebody is inside',
-    ({ at }) => at > 0,
+    ({ at }) => at > 1,
+    { fairness: weak('enter') },
   );
   const all = [spec(doors, { about: '', properties: [inside] })];
   expect((await run(['check', 'doors', '--max-states', '1'], all)).code).toBe(3);

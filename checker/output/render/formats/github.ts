@@ -6,11 +6,18 @@ import { codeBlock, literalLines } from '../../report/markdown.ts';
 import { duration, pluralise } from '../../report/numbers.ts';
 import { traceToText } from '../trace-text.ts';
 import { traceToMermaid } from './mermaid.ts';
-import { hasFailed, noticesOf, type Suite, type SuiteCase, warningLocation } from './suite.ts';
+import {
+  hasFailed,
+  isFailing,
+  noticesOf,
+  type Suite,
+  type SuiteCase,
+  warningLocation,
+} from './suite.ts';
 
 /**
  * Formats failures as workflow commands, which GitHub shows as annotations on the lines of the properties. A check without failures reports
- * its undecided properties instead. Warnings follow, as errors if the check is strict, and accepted changes and skipped specs as notices.
+ * its undecided properties instead. Warnings follow, as errors if they fail the check, and accepted changes and skipped specs as notices.
  */
 export const toAnnotations = (suites: readonly Suite[]): string => {
   const errors = suites.flatMap(({ name, cases }) =>
@@ -24,17 +31,17 @@ export const toAnnotations = (suites: readonly Suite[]): string => {
           .map((testCase) => annotation('warning', name, testCase)),
   );
   const diagnostics = (level: 'error' | 'warning') =>
-    suites
-      .filter(({ isStrict = false }) => isStrict === (level === 'error'))
-      .flatMap(({ name, warnings = [] }) =>
-        warnings.map((warning) =>
-          annotation(level, name, {
+    suites.flatMap(({ warnings = [], ...suite }) =>
+      warnings
+        .filter((warning) => isFailing(warning, suite) === (level === 'error'))
+        .map((warning) =>
+          annotation(level, suite.name, {
             name: warning.code,
             message: warning.message,
             location: warningLocation(warning),
           }),
         ),
-      );
+    );
   const notices = suites.flatMap((suite) =>
     noticesOf(suite).map((testCase) => annotation('notice', suite.name, testCase)),
   );

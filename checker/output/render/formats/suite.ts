@@ -95,6 +95,10 @@ export interface SuiteCase {
 
 export const hasFailed = ({ state }: SuiteCase): boolean => state === 'failed' || state === 'error';
 
+/** Whether a warning fails its suite: with `--strict`, or by making the verdict UNTESTED. */
+export const isFailing = ({ voidsPass }: Diagnostic, { isStrict }: Suite): boolean =>
+  isStrict === true || voidsPass === true;
+
 /** The accepted changes and the skipped specs, which do not fail a run, but which every format names. */
 export const noticesOf = ({ isListed, cases }: Suite): readonly SuiteCase[] =>
   isListed ? cases.filter(({ state }) => state === 'passed' || state === 'skipped') : [];
@@ -257,8 +261,8 @@ function caseStatus(
 ): readonly [state: SuiteCase['state'], message?: string | undefined] {
   const { name, status, reason } = property;
   const { result, violates } = report;
-  if (status === 'unreachable' && !report.hasDeclaredSettings)
-    return ['undecided', 'This witness is not reached with these settings.'];
+  if (status === 'unreachable' && report.isOneOfSeveral)
+    return ['undecided', 'This witness is not reached in this scope.'];
   if (isFailed(property)) return ['failed', failureText(property, report)];
   const [explanation] =
     result.outcome === 'inconclusive' ? explainVerdict(report) : [OTHER_VIOLATION];

@@ -130,6 +130,8 @@ function unknownFieldFinding(
     isPlain(of) && read.property === undefined && Reflect.get(of, 'kind');
   return {
     code: 'unknown-field',
+    // Correct models read optional fields too.
+    voidsPass: read.property !== undefined && intended !== undefined,
     subject,
     property: read.property,
     location,

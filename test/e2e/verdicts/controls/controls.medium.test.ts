@@ -2,7 +2,7 @@
 
 import { expect, test } from 'vitest';
 import { checkCommand } from '../../../unit/commands/cli/fake-io.ts';
-import { expectVerdict } from '../expect-verdict.ts';
+import { expectVerdict, withPrintedAccept } from '../expect-verdict.ts';
 import { callCounter } from './call-counter.ts';
 import { factThatIsOnlyTrue } from './fact-that-is-only-true.ts';
 import { fieldForTheTrace } from './field-for-the-trace.ts';
@@ -39,7 +39,7 @@ test.each([
 test.each([tableOfNumbers, typeInvariantRepeatsBound])(
   'the invariant of $name is false beyond a bound',
   async (subject) => {
-    await expectVerdict(subject, 'HOLDS');
+    await expectVerdict(subject, 'UNTESTED');
   },
 );
 
@@ -49,9 +49,14 @@ test.each([
   ['misspelt-field', fieldForTheTrace],
   ['latency-limited', heartbeatsWithLatency],
   ['no-properties', onlyAsserts],
-])('a correct model with the warning %s holds', async (code, subject) => {
-  expect(await expectVerdict(subject, 'HOLDS')).toContain(`[${code}: `);
-});
+])(
+  'a correct model with the warning %s needs only the line that its report prints',
+  async (code, subject) => {
+    const text = await expectVerdict(subject, 'UNTESTED');
+    expect(text).toContain(`does not count because of ${code}.`);
+    await expectVerdict(withPrintedAccept(subject, text), 'HOLDS');
+  },
+);
 
 test('a higher bound on messages does not limit the latency', async () => {
   await expectVerdict(heartbeatsWithLatency, 'HOLDS', { set: { inFlight: 6 } });
@@ -68,4 +73,9 @@ test('one scope, and any network, hold', async () => {
 
 test('a sweep may have rows that are too small for a witness', async () => {
   expect((await checkCommand(smallerSizes, '--sweep', 'nodes=1..3')).code).toBe(0);
+});
+
+test('settings under which a trigger or a witness never occurs are UNTESTED', async () => {
+  await expectVerdict(needsAFault, 'UNTESTED', { set: { crash: 0, restart: 0 } });
+  await expectVerdict(smallerSizes, 'UNTESTED', { set: { nodes: 2 } });
 });

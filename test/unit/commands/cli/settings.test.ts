@@ -10,7 +10,7 @@ const shopSpec = spec(
       open: false,
       mode: choice('self-service', 'counter'),
     },
-    define: () => behaviour({ at: 0 }, { wait: () => false }),
+    define: () => behaviour({ at: 0 }, { enter: () => ({ at: 1 }) }),
   }),
   { about: 'a shop', properties: [invariant('is small', ({ at }) => at < 9)] },
 );

@@ -73,11 +73,11 @@ test('--sweep can be combined with --set, --variant, limits and --format json', 
   `);
 });
 
-test('a witness that is out of reach is no failure, but is named', async () => {
+test('a witness that no row reaches fails the sweep, and is named', async () => {
   const crowd = reachable('the room is crowded', () => false);
   const crowded = { ...roomSpec, properties: [...roomSpec.properties, crowd] };
   const { code, out } = await run(['check', 'room', '--sweep', 'guests=1'], [crowded]);
-  expect(code).toBe(0);
+  expect(code).toBe(1);
   expect(out).toContain('"the room is crowded" is unreachable');
 });
 

@@ -66,7 +66,6 @@ const reportOf = (result: CheckResult, violates?: string): CheckReport => ({
   result,
   kind: 'protocol',
   violates,
-  hasDeclaredSettings: true,
   wideningOption: '--for 10m',
   limits: { megabytes: 3072 },
   seed: 1,

@@ -33,7 +33,8 @@ test.each<Case>([
   const { code, text } = await checkWith(use);
   expect(text).toContain('Compare with is(a, b)');
   expect(text).toContain('deep-equality.test.ts:');
-  expect(code).toBe(0);
+  expect(text).toContain('UNTESTED');
+  expect(code).toBe(1);
 });
 
 const logger = new Console(new PassThrough().resume());

@@ -1,5 +1,5 @@
 import { expect, test } from 'vitest';
-import { integer, invariant, spec, vocabulary } from '../../../../checker/index.ts';
+import { integer, invariant, reachable, spec, vocabulary } from '../../../../checker/index.ts';
 import { checkCommand } from '../../commands/cli/fake-io.ts';
 
 const { role, protocol, step } = vocabulary<never, 'server'>();
@@ -50,7 +50,10 @@ test('a field that only a step in one scope sets is known', async () => {
     parameters: { votes: integer(0, { from: 0, to: 1 }) },
     roles: ({ votes }) => ({ server: { count: 1, role: voter(votes) } }),
   });
-  const idle = spec(optional, { about: 'a vote is optional', properties: [] });
+  const idle = spec(optional, {
+    about: 'a vote is optional',
+    properties: [reachable('a vote', ({ server }) => server.some(({ vote }) => vote === 1))],
+  });
   expect((await checkCommand(idle)).text.match(/unknown-durable-field: [\w.]+/g)).toEqual([
     'unknown-durable-field: server.vote',
   ]);

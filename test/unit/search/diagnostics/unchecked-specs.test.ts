@@ -28,13 +28,12 @@ describe('a spec without properties', () => {
   });
   const empty = spec(model, { about: 'no property', properties: [] });
 
-  test('has a warning, which fails --strict', async () => {
+  test('is UNTESTED', async () => {
     expect(await codesOf(empty)).toEqual(['no-properties']);
-    expect((await reportOf(empty)).code).toBe(0);
-    const { code, text } = await reportOf(empty, '--strict');
+    const { code, text } = await reportOf(empty);
     expect(code).toBe(1);
     expect(text).toContain('[no-properties: empty] The spec has no property or witness.');
-    expect(text).toContain('With --strict, a warning fails the check.');
+    expect(text).toContain("accept: { 'no-properties: empty': 'the reason' },");
   });
 
   test('has none if it has a witness, or tasks', async () => {
