@@ -47,19 +47,19 @@ test('each module that cannot be loaded is reported with its error, and the othe
       specs/export.ts:1:10: import { nosuch } from "checker/index.ts";
     Skipped: specs/import.ts could not be loaded: Could not resolve "../models/nosuch.ts"
       specs/import.ts:1:24: import { nosuch } from '../models/nosuch.ts';
-    Skipped: specs/imports-names.ts could not be loaded, because it imports specs/names.json: line 1 is not valid UTF-8; if the file is encoded as Latin-1 or Windows-1252, save it as UTF-8
+    Skipped: specs/imports-names.ts could not be loaded, because it imports specs/names.json: it is not UTF-8 text; save it as UTF-8, without compression
       at specs/imports-names.ts:1
-    Skipped: specs/latin1.mjs could not be loaded: line 5 is not valid UTF-8; if the file is encoded as Latin-1 or Windows-1252, save it as UTF-8
-    Skipped: specs/latin1.ts could not be loaded: line 5 is not valid UTF-8; if the file is encoded as Latin-1 or Windows-1252, save it as UTF-8
+    Skipped: specs/latin1.mjs could not be loaded: it is not UTF-8 text; save it as UTF-8, without compression
+    Skipped: specs/latin1.ts could not be loaded: it is not UTF-8 text; save it as UTF-8, without compression
     Skipped: specs/link.ts could not be loaded: Could not resolve "/specs/link.ts"
-    Skipped: specs/model.ts could not be loaded, because it imports specs/latin1.ts: line 5 is not valid UTF-8; if the file is encoded as Latin-1 or Windows-1252, save it as UTF-8
+    Skipped: specs/model.ts could not be loaded, because it imports specs/latin1.ts: it is not UTF-8 text; save it as UTF-8, without compression
       at specs/model.ts:1
-    Skipped: specs/reads-names-later.ts could not be loaded: A model reads specs/names.json as UTF-8, but line 1 is not valid UTF-8; if the file is encoded as Latin-1 or Windows-1252, save it as UTF-8.
-    Skipped: specs/reads-names.ts could not be loaded: A model reads specs/names.json as UTF-8, but line 1 is not valid UTF-8; if the file is encoded as Latin-1 or Windows-1252, save it as UTF-8.
+    Skipped: specs/reads-names-later.ts could not be loaded: A model reads specs/names.json as UTF-8, but it is not.
+    Skipped: specs/reads-names.ts could not be loaded: A model reads specs/names.json as UTF-8, but it is not.
     Skipped: specs/syntax.ts could not be loaded: Unexpected ";"
       specs/syntax.ts:2:13: const two = ;
-    Skipped: specs/wide-without-mark.ts could not be loaded: it is encoded as UTF-16; save it as UTF-8
-    Skipped: specs/wide.ts could not be loaded: it is encoded as UTF-16; save it as UTF-8
+    Skipped: specs/wide-without-mark.ts could not be loaded: it is not UTF-8 text; save it as UTF-8, without compression
+    Skipped: specs/wide.ts could not be loaded: it is not UTF-8 text; save it as UTF-8, without compression
     "
   `);
 });

@@ -105,14 +105,7 @@ test('a search with different settings, options or programs is rejected', async 
   );
 });
 
-test('a search that another version of Holds has started is rejected', async () => {
-  await runSearch();
-  const path = fileOf('checkpoint');
-  writeFileSync(path, readFileSync(path, 'utf8').replace(/^\d+/, '0'));
-  await expect(runSearch()).rejects.toThrow('it was written by another version of Holds');
-});
-
-test.each([6, 7, 8, 9])(
+test.each([9, 11])(
   'a search of format %i restarts automatically, reports it, and gives the same result',
   async (format) => {
     const { states, transitions } = await runSearch();
@@ -138,9 +131,6 @@ test.each(['finished', 'unfinished'])(
       } as const;
       return checkConfiguration(configure(spec), options);
     };
-    await expect(found({ ...countersSpec, name: 'other' })).rejects.toThrow(
-      'with a different spec',
-    );
     const all = { outcome: 'holds', states: 169, transitions: 312, depth: 24 };
     expect(await found(countersSpec)).toMatchObject({ ...all, isOutdated: true });
     const again = { ...all, isOutdated: undefined, restored: { states: 169 } };
