@@ -24,6 +24,13 @@ export interface BuiltInBound {
   readonly describe: (limit: number) => string;
 }
 
+/** The name of the setting of a built-in bound if a parameter or bound of the user's has the bound's own name. */
+export const qualifiedBound = (bound: string): string => `builtIn.${bound}`;
+
+/** The name of the setting of a built-in bound among all the settings of a spec. */
+export const settingOfBound = (bound: string, settings: object): string =>
+  Object.hasOwn(settings, qualifiedBound(bound)) ? qualifiedBound(bound) : bound;
+
 /** A protocol or a state-machine model, before its parameters are chosen. */
 export interface Model<S extends Subject, Parameters, R extends Rules = Rules> {
   readonly name: string;

@@ -23,3 +23,11 @@ test('the settings of a protocol get no timing budget', () => {
   const settings = { ...FAULTS, ...BOUNDS, network: 'fifo' };
   expect(migrateSettings(settings)).toEqual(settings);
 });
+
+test("a stored bound does not take the place of a user's parameter with its name", () => {
+  expect(migrateSettings({ ...FAULTS, maxSteps: 7, interruptions: 2, answers: 50 })).toMatchObject({
+    maxSteps: 7,
+    preemptions: 2,
+    'builtIn.maxSteps': 50,
+  });
+});
