@@ -16,6 +16,7 @@ import { modulesOf } from '../../output/explorer/report-page.ts';
 import { locateHandlers } from '../../output/explorer/sources.ts';
 import { commandLine, shellQuote } from '../../output/report/command-line.ts';
 import { runInMacrotask } from '../../search/limits/macrotask.ts';
+import { noteAllVariables } from '../../search/purity/external-inputs.ts';
 import { isLegacyAsyncTrace } from '../../search/trace/legacy-async-trace.ts';
 import { replayTrace } from '../../search/trace/replay.ts';
 import type { Io } from '../io/io.ts';
@@ -47,6 +48,8 @@ export async function runExplore(
       return { specs: [], bundle: await io.bundle([]), data, error };
     },
   );
+  // The page may run code that has not run here.
+  noteAllVariables();
   const selectionKey = JSON.stringify(selectionOf(request));
   const status = { subject: selectionKey, version: hashOf(explorerPage(bundle, data)), error };
   const page = explorerPage(bundle, { ...data, served: status });

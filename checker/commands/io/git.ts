@@ -5,6 +5,9 @@ import { lstatSync, realpathSync } from 'node:fs';
 import { relative, resolve, sep } from 'node:path';
 import { UsageError } from '../../language/errors.ts';
 
+/** Taken before reads are observed, so that Git's environment does not count as read by the program. */
+const environment = process.env;
+
 /** A path that differs from the base, or is untracked. */
 export interface ChangedPath {
   readonly path: string;
@@ -65,9 +68,9 @@ export function gitChanges(ref: string | undefined): GitChanges {
  */
 function workingTreeRoot(): string {
   const discover = (option: string) =>
-    runGit('.', ['rev-parse', option], { ...process.env, GIT_DIR: undefined }).output;
+    runGit('.', ['rev-parse', option], { ...environment, GIT_DIR: undefined }).output;
   const isRedundant =
-    'GIT_DIR' in process.env &&
+    'GIT_DIR' in environment &&
     discover('--absolute-git-dir') === ask('.', 'rev-parse', '--absolute-git-dir');
   const discovered = isRedundant ? discover('--show-toplevel') : undefined;
   return realpathSync((discovered ?? ask('.', 'rev-parse', '--show-toplevel')).replace(/\n$/, ''));
@@ -113,7 +116,7 @@ function ask(folder: string, ...args: readonly string[]): string {
   );
 }
 
-const git = (cwd: string, ...args: readonly string[]) => runGit(cwd, args, process.env);
+const git = (cwd: string, ...args: readonly string[]) => runGit(cwd, args, environment);
 
 function runGit(
   cwd: string,

@@ -1,6 +1,7 @@
 /** Builds the self-contained HTML pages of `explore` and `--report`. */
 
 import { escapeInvisible } from '../../language/values/escape.ts';
+import { placeholders, redactSource } from '../../language/values/secrets.ts';
 import type { PageData } from './page-data.ts';
 
 /** The explorer's bundled script, which contains the models, and its style sheet. */
@@ -22,8 +23,8 @@ export const explorerPage = ({ script, style }: Bundle, data: PageData): string 
 <link rel="icon" href="data:,">
 <style>${style}</style>
 <main>${data.report === undefined ? '' : reportElement(data.report.text)}</main>
-<script type="application/json">${escapeInvisible(JSON.stringify(data)).replaceAll('<', '\\u003c')}</script>
-<script>${script.replaceAll('<!--', '\\x3c!--')}</script>
+<script type="application/json">${escapeInvisible(JSON.stringify({ ...data, environment: placeholders() })).replaceAll('<', '\\u003c')}</script>
+<script>${redactSource(script).replaceAll('<!--', '\\x3c!--')}</script>
 </html>
 `;
 

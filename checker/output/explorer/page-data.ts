@@ -12,6 +12,8 @@ export interface PageData {
   /** The report of the check, if the page is one. */
   readonly report?: Readonly<Record<'verdict' | 'headline' | 'text', string>>;
   readonly sources: HandlerSources;
+  /** The `placeholders` for `process.env`, which `explorerPage` adds. */
+  readonly environment?: Readonly<Record<string, string | null>>;
   /** The server's status, if a server responds to `status` with a `Status`, and to `find?PATH` with a `FindResponse`. */
   readonly served?: Status;
 }

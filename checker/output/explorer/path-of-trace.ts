@@ -1,6 +1,7 @@
 import stringify from 'json-stable-stringify';
 import type { Configuration } from '../../language/spec/configuration.ts';
 import { selectionOf } from '../../language/spec/selection.ts';
+import { comparable } from '../../language/values/secrets.ts';
 import { allowingFolds } from '../../search/semantics/foldable.ts';
 import { transitionKey } from '../../search/semantics/transition-text.ts';
 import { traceStep } from '../../search/trace/build-trace.ts';
@@ -65,4 +66,4 @@ function choicesOf(execution: ModelExecution): readonly number[] {
 }
 
 const isSame = (a: object | undefined, b: object | undefined): boolean =>
-  stringify(a) === stringify(b);
+  stringify(comparable(a)) === stringify(comparable(b));

@@ -1,4 +1,5 @@
 import type { Configuration } from '../../language/spec/configuration.ts';
+import { redact } from '../../language/values/secrets.ts';
 import { changedSlots } from '../semantics/abstract-step.ts';
 import { type TraceConclusion, traceHeader } from './build-trace.ts';
 import { allStepsOf, CAPPED, type SearchPath, type Trace } from './trace.ts';
@@ -19,7 +20,7 @@ export function buildTraceOutline(
     const { network: _, ...changed } = changedSlots(steps[index - 1]?.state ?? initial, state);
     return { transition, changed, sent: [] };
   });
-  return {
+  return redact<Trace>({
     ...traceHeader(configuration, conclusion),
     outline: true,
     initial,
@@ -27,5 +28,5 @@ export function buildTraceOutline(
     ...(otherDraws && { otherDraws: outlined.slice(path.steps.length) }),
     ...(otherDraws?.length === 0 && CAPPED),
     ...(loop !== undefined && { loop }),
-  };
+  });
 }

@@ -20,12 +20,23 @@ const escapeChildren = (children: ComponentChildren): ComponentChildren => {
   return Array.isArray(children) ? children.map(escapeChildren) : children;
 };
 
+const data: PageData = JSON.parse(
+  document.querySelector('script[type="application/json"]')?.textContent ?? '',
+);
+
+/** The bundle reads this instead of `process.env`, so it is defined before the user's modules load. */
+Object.assign(globalThis, {
+  $holdsEnvironment: new Proxy(data.environment ?? {}, {
+    get(environment, name: string) {
+      if (environment[name] !== null) return environment[name];
+      throw new Error(`The page does not contain the environment variable ${name}.`);
+    },
+  }),
+});
+
 /** Shows the explorer for the specs that some modules export. */
 export function open(modules: Readonly<Record<string, object>>): void {
   const specs = exportedSpecs(modules);
-  const data: PageData = JSON.parse(
-    document.querySelector('script[type="application/json"]')?.textContent ?? '',
-  );
   for (const { name: spec, model } of specs)
     for (const [name, rule] of Object.entries(model.rules))
       supplyParameterNames(rule, data.sources.parameters?.[`${spec} ${name}`] ?? []);

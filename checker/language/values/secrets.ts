@@ -1,0 +1,196 @@
+/**
+ * Redacts passwords and the values of environment variables from output, because users commit traces and CI logs are often public. The
+ * states of a search always keep the real values.
+ */
+
+import { ignoringErrors } from '../errors.ts';
+import { isPlain } from './canonical-key.ts';
+import { sortedBy } from './sort-by-key.ts';
+
+/** A shorter value, such as `production` or a port, is likely to occur in reports for other reasons. */
+const MIN_LENGTH = 12;
+
+/** An abbreviation may cut a value off. A shorter beginning than this reveals little, and could be that of anything. */
+const MIN_PREFIX_LENGTH = 6;
+
+/** The password in a URL, also if an abbreviation has truncated it. A port is no password, and a string in JSON ends the URL. */
+const IN_URL = /(?<=:\/\/[^\s:/]*:)(?!\d+[/…])(?:(?:(?!"[,:\]}])\S)*(?=@)|[^\s/]*…)/g;
+const IN_SETTING = /(?<=password=)(?![$?])(?:'[^']*'|(?:(?!\\+")[^\s&'"])+)/gi;
+
+/** The password of a URL within one string literal, so that the code around it keeps its meaning. */
+const IN_SOURCE = /(?<=:\/\/[\w.%~-]*:)(?:(?!\$\{)[^\s'"`\\/])+(?=@)/g;
+
+/** The latest value of each environment variable that the program has read. */
+const variables = new Map<string, string | undefined>();
+
+/** The name of the variable for each spelling of a value that must be hidden, with the longest first. */
+let spellings = new Map<string, string>();
+
+/** Names by which Holds finds things again, such as those of specs. They are in file names too, so no part of them can be hidden. */
+const publicNames = new Set<string>();
+
+/** Patterns for the passwords of the servers that this process has used, wherever they occur as whole words. */
+const passwords = new Map<string, RegExp>();
+
+const escapeString = (text: string): string => JSON.stringify(text).slice(1, -1);
+const escapePattern = (text: string): string => text.replace(/[^\w\s]/g, '\\$&');
+const isLong = (value = ''): boolean => value.length >= MIN_LENGTH;
+const longestFirst = (a: string, b: string): number => b.length - a.length;
+
+/** Holds puts a value into JSON, which may be within JSON, and then onto one line. */
+const spellingsOf = (value: string): readonly string[] =>
+  [value, value.trim()]
+    .flatMap((text) => [text, escapeString(text), escapeString(escapeString(text))])
+    .flatMap((text) => [text, text.replaceAll(/\p{C}/gu, '·')])
+    .flatMap((text) => [text, text.replaceAll(/\s+/g, ' ')])
+    .filter(isLong);
+
+export const isNoted = (name: string, value: string | undefined): boolean =>
+  variables.has(name) && variables.get(name) === value;
+
+/** From now on, shows this value as `$NAME` if it is long enough to be a secret. */
+export function noteVariable(name: string, value: string | undefined): void {
+  if (isNoted(name, value)) return;
+  variables.set(name, value);
+  if (value === undefined || !isLong(value)) return;
+  if ([...publicNames].some((text) => text.includes(value))) return;
+  const all = [...spellingsOf(value).map((text) => [text, name] as const), ...spellings];
+  spellings = new Map(all.sort(([a], [b]) => longestFirst(a, b)));
+}
+
+export function notePublicNames(names: readonly string[]): void {
+  for (const name of names.filter((text) => isLong(text) && !publicNames.has(text))) {
+    publicNames.add(name);
+    for (const text of spellings.keys()) if (name.includes(text)) spellings.delete(text);
+  }
+}
+
+/** From now on, hides this password outside URLs too, unless it is an everyday word of reports, such as `test` or `postgres`. */
+export function notePassword(password: string | undefined, publicText: string): void {
+  if (password === undefined || password.length < 4) return;
+  if (`password ${publicText}`.toLowerCase().includes(password)) return;
+  passwords.set(password, new RegExp(`(?<!\\w)${escapePattern(password)}(?!\\w)`, 'g'));
+}
+
+function withoutVariables(text: string): string {
+  let rest = text;
+  for (const [value, name] of isLong(text) ? spellings : [])
+    rest = rest.replaceAll(value, () => `$${name}`);
+  return rest.includes('…') ? rest.replaceAll(/[^…]+…?/g, withoutCutValue) : rest;
+}
+
+/** Replaces the beginning of a value with which an abbreviated text ends. */
+function withoutCutValue(text: string): string {
+  for (const [value, name] of text.endsWith('…') ? spellings : []) {
+    const prefix = value.slice(0, MIN_PREFIX_LENGTH);
+    for (let at = text.indexOf(prefix); at >= 0; at = text.indexOf(prefix, at + 1))
+      if (value.startsWith(text.slice(at, -1))) return `${text.slice(0, at)}$${name}…`;
+  }
+  return text;
+}
+
+const isPlaceholder = (text: string): boolean => text[0] === '$' && variables.has(text.slice(1));
+
+const withoutPasswords = (text: string): string =>
+  text.replace(IN_URL, (found) => (isPlaceholder(found) ? found : '…')).replace(IN_SETTING, '…');
+
+/** Hides the values of environment variables, and the passwords in URLs and connection strings. */
+export const redactText = (text: string): string => withoutPasswords(withoutVariables(text));
+
+/** Also hides the passwords of servers. Those may be ordinary words, so it suits only text that no code reads. */
+export const redactProse = (text: string): string =>
+  [...passwords.values()].reduce((rest, pattern) => rest.replace(pattern, '…'), redactText(text));
+
+/** Hides the passwords of the URLs that are written out in source code. */
+export const redactSource = (code: string): string => code.replace(IN_SOURCE, '…');
+
+interface Rewriting {
+  readonly value: (text: string) => string;
+  readonly key: (text: string) => string;
+  /** The fields that are left as they are, at any depth. */
+  readonly except?: readonly string[];
+}
+
+/** Rewrites the strings in plain objects and arrays. A part without changes stays the same object. */
+function rewrite(data: unknown, how: Rewriting): unknown {
+  if (typeof data === 'string') return how.value(data);
+  if (Array.isArray(data)) {
+    const items = data.map((item) => rewrite(item, how));
+    return items.every((item, index) => Object.is(item, data[index])) ? data : items;
+  }
+  return isPlain(data) ? rewriteFields(data, how) : data;
+}
+
+function rewriteFields(data: object, how: Rewriting): object {
+  const fields = new Map<string, unknown>();
+  let isChanged = false;
+  for (const [name, field] of Object.entries(data)) {
+    let key = how.key(name);
+    // Two keys may differ only in their passwords.
+    while (fields.has(key)) key += '…';
+    const value = how.except?.includes(name) ? field : rewrite(field, how);
+    isChanged ||= key !== name || !Object.is(value, field);
+    // The canonical order of these members depends on the hidden values.
+    const isUnsorted = value !== field && (name === '#set' || name === '#map');
+    fields.set(key, isUnsorted && Array.isArray(value) ? sortedBy(JSON.stringify, value) : value);
+  }
+  return isChanged ? Object.fromEntries(fields) : data;
+}
+
+// Only strings are replaced, and by strings, so the data keeps its type.
+const rewritten = <Data>(data: Data, how: Rewriting): Data => rewrite(data, how) as Data;
+
+/** Applies `redactText` to all strings and keys, apart from those in some fields. */
+export const redact = <Data>(data: Data, except: readonly string[] = []): Data =>
+  rewritten(data, { value: redactText, key: redactText, except });
+
+/** Like `redact`, but applies `redactProse` to the strings. */
+export const redactServerData = <Data>(data: Data): Data =>
+  rewritten(data, { value: redactProse, key: redactText });
+
+/**
+ * The form in which a replay compares a saved trace with the model. Each `$NAME` is given its present value, which may be too short to be
+ * hidden, or equal to that of another variable.
+ */
+export function comparable<Data>(data: Data): Data {
+  const expand = (text: string) => {
+    let rest = withoutVariables(text);
+    for (const name of rest.includes('$') ? [...variables.keys()].sort(longestFirst) : [])
+      rest = rest.replaceAll(`$${name}`, (found) => variables.get(name) ?? found);
+    return withoutPasswords(rest);
+  };
+  return rewritten(data, { value: expand, key: expand });
+}
+
+/** A sentence for each variable that stands for a value in a saved trace, and that the program has found unset. */
+export function describeUnsetVariables(trace: object): readonly string[] {
+  const text = JSON.stringify(trace);
+  return [...variables.keys()]
+    .filter((name) => variables.get(name) === undefined)
+    .filter((name) => new RegExp(`\\$${escapePattern(name)}(?![A-Z]|_[A-Z])`).test(text))
+    .map(
+      (name) =>
+        `The trace uses the environment variable ${name}, which is not set. Set it, to any value that the code accepts.`,
+    );
+}
+
+/** What code that runs elsewhere may know of each variable that is set: `$NAME`, or null if the value is too short for that to stand for it. */
+export const placeholders = (): Readonly<Record<string, string | null>> =>
+  Object.fromEntries(
+    [...variables].flatMap(([name, value]) =>
+      value === undefined ? [] : [[name, isLong(value) ? `$${name}` : null]],
+    ),
+  );
+
+/** A rejection may quote an error of the code, which test runners also print as its cause. */
+export function rethrowRedacted(error: unknown): never {
+  const errors = new Set([error]);
+  for (const one of errors) {
+    if (typeof one !== 'object' || one === null) continue;
+    // The data of an error may be circular.
+    for (const field of Object.getOwnPropertyNames(one))
+      ignoringErrors(() => Reflect.set(one, field, redactServerData(Reflect.get(one, field))));
+    errors.add(Reflect.get(one, 'cause'));
+  }
+  throw error;
+}
