@@ -153,29 +153,21 @@ const CODE =
 
 /**
  * Follows a page like its reader: writes the files in `ts` blocks that begin with a path, applies the changes in `diff` blocks, saves
- * the log in a `jsonl` block, and collects the commands in `sh` blocks, in workflows and in the prose. `git stash push` undoes
- * the latest diff, until `git stash pop`.
+ * the log in a `jsonl` block, and collects the commands in `sh` blocks, in workflows and in the prose.
  */
 export function follow(page: string, before: Files = new Map()): Followed {
   const files = new Map(before);
-  let beforeDiff: Files = before;
-  let isStashed = false;
   const commands = [...page.matchAll(CODE)].flatMap(([, language, code = '', output, inProse]) => {
     const [, path = EXAMPLES] = PATH.exec(code) ?? [];
     const known = files.get(path) ?? '';
     if (language === 'ts') files.set(path, path === EXAMPLES ? `${known}\n${code}` : code);
     if (language === 'jsonl') files.set(LOG, code);
-    if (language === 'diff') {
-      beforeDiff = new Map(files);
-      files.set(path, patched(known, code.replace(PATH, '')));
-    }
+    if (language === 'diff') files.set(path, patched(known, code.replace(PATH, '')));
     const lines = inProse ? [inProse.replace(/^check/, 'npx holds $&')] : linesOf(language, code);
     return lines.map((one): Command => {
       const [line = '', comment = ''] = one.split(/ +# /);
       const verdict = /(?:^|: )([A-Z]+)$/.exec(comment)?.[1];
-      if (line.startsWith('git stash ')) isStashed = line !== 'git stash pop';
-      const current = isStashed ? beforeDiff : new Map(files);
-      return { line, files: current, verdict, output, isInProse: inProse !== undefined };
+      return { line, files: new Map(files), verdict, output, isInProse: inProse !== undefined };
     });
   });
   return { files, commands };
@@ -195,9 +187,8 @@ export const firstFiles: Files = new Map(
   ]),
 );
 
-/** The rows of `docs/explanations/textbook-claims-checked.md`. A command has only the words after `check`, and may link to a diagram. */
-export const claims = (pages.get('docs/explanations/textbook-claims-checked.md') ?? '')
-  .replace(/^## Well-known scenarios.*/ms, '')
+/** The rows of `counterexamples/textbook-claims-checked.md`. A command has only the words after `check`, and may link to a diagram. */
+export const claims = readFileSync('counterexamples/textbook-claims-checked.md', 'utf8')
   .split('\n')
   .filter((line) => line.startsWith('| ') && !line.startsWith('| Claim |'))
   .map((line) => {

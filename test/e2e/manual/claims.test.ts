@@ -1,4 +1,4 @@
-// Compares each row of docs/explanations/textbook-claims-checked.md with the committed results, which `check --all` compares with real searches.
+// Compares each row of counterexamples/textbook-claims-checked.md with the committed results, which `check --all` compares with real searches.
 import { readFileSync } from 'node:fs';
 import { join } from 'node:path';
 import { describe, expect, test } from 'vitest';
@@ -26,7 +26,7 @@ describe.each(claims)('$claim', ({ verdict, command, link }) => {
       expect(['False', 'False as stated.']).toContain(verdict);
       const variant = result?.variants.find(({ name }) => name === value);
       expect(variant).toBeDefined();
-      const diagram = join('docs/explanations', link ?? '');
+      const diagram = join('counterexamples', link ?? '');
       expect(textOf(diagram)).toContain('<svg');
       expect(JSON.parse(textOf(diagram.replace(/\.svg$/, '.json')))).toMatchObject({
         spec,

@@ -139,6 +139,7 @@ test.each([
   ...new Set([
     ...pages.keys(),
     'ARCHITECTURE.md',
+    'counterexamples/textbook-claims-checked.md',
     ...entriesIn('checker').filter((path) => path.endsWith('.md')),
   ]),
 ])('%s links to files and headings that exist', (page) => {

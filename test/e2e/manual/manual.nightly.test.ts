@@ -34,7 +34,6 @@ const SET_UP = ['npm install', 'npm run init -- ../my-project'];
 const SKIPPED: readonly (readonly [RegExp, string])[] = [
   [/COMMAND|OPTIONS|…|^npx holds replay$|^npm run check --$/, 'it is only part of a command'],
   [/^(cd|export) /, 'it only changes the shell'],
-  [/^git stash /, '`follow` has already put the edit aside, or brought it back'],
   [/^npm (test|ci|run check -- --all)$/, '.ci/run runs it'],
   [/^npm run bench(?! -- --help)/, 'it measures for minutes, and may rewrite a page'],
   [
@@ -179,7 +178,7 @@ for (const [page, text] of pages) {
 }
 
 test.each(claims)(
-  'docs/explanations/textbook-claims-checked.md: $command',
+  'counterexamples/textbook-claims-checked.md: $command',
   async ({ command, link }) => {
     const { code, out, err } = await ran(`npm run check -- ${command}`, clone);
     expect(code, out + err).toBe(link === undefined ? 0 : 1);

@@ -9,7 +9,7 @@ const tutorial = pages.get('docs/tutorials/debugging-a-counterexample.md') ?? ''
 
 export async function checkPayment(): Promise<void> {
   write(project, follow(tutorial.slice(0, tutorial.indexOf('## Confirm the fix'))).files);
-  await started(['payment', '--output', 'dot=graph.svg'], 'check', {}, project);
+  await started(['payment'], 'check', {}, project);
 }
 
 export const removeProject = () => rmSync(project, { recursive: true });

@@ -11,12 +11,9 @@ import { checkPayment, project, removeProject, TRACE } from './payment-project.t
 beforeAll(checkPayment);
 afterAll(removeProject);
 
-test.each([
-  [`${TRACE}.svg`, 'one-charge.svg'],
-  ['graph.svg', 'one-charge-graph.svg'],
-])('the manual shows %s as Holds draws it', async (file, image) => {
-  await expect(readFileSync(join(project, file), 'utf8')).toMatchFileSnapshot(
-    resolve('docs/images', image),
+test('the manual shows the diagram of the payment as Holds draws it', async () => {
+  await expect(readFileSync(join(project, `${TRACE}.svg`), 'utf8')).toMatchFileSnapshot(
+    resolve('docs/images/one-charge.svg'),
   );
 });
 
