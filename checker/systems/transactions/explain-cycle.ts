@@ -37,13 +37,20 @@ export function explainRealTimeViolation(path: readonly Dependency[]): Anomaly {
   const transactions = transactionsOf(path);
   const last = `T${transactions.length}`;
   return {
-    name: path.some(isAntiDependency) ? 'stale read' : 'effect before its cause',
+    name: classifyRealTimeViolation(path),
     transactions,
     explanation: [
       ...describePath(path, transactions),
       `So T1 would have to come before ${last}, which ended before T1 began.`,
     ],
   };
+}
+
+/** A read is stale only if its own transaction began too late to miss the append. */
+function classifyRealTimeViolation(path: readonly Dependency[]): Anomaly['name'] {
+  const lastMiss = path.findLastIndex(isAntiDependency);
+  if (lastMiss < 0) return 'effect before its cause';
+  return lastMiss === 0 ? 'stale read' : 'causal reverse';
 }
 
 const transactionsOf = (path: readonly Dependency[]): readonly number[] => [

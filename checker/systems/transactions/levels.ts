@@ -79,6 +79,10 @@ export const ANOMALIES = {
     'strictly serializable',
     'SERIALIZABLE allows this if a transaction may read stale data, for example from a replica.',
   ),
+  'causal reverse': anomalyKind(
+    'strictly serializable',
+    'SERIALIZABLE allows this, because it may reverse the order of two commits. A concurrent reader can then see the later one without the earlier.',
+  ),
   'effect before its cause': anomalyKind(
     'strictly serializable',
     'Do all clients record their times with the same clock?',

@@ -32,6 +32,7 @@ const EXAMPLES: readonly (readonly [keyof typeof ANOMALIES, readonly string[], n
   ['long fork', ['ax1', 'ay1', 'rx1 ry', 'rx ry1'], 4],
   ['write skew', ['rx ay1', 'ry ax1'], 2],
   ['stale read', ['ax1', 'rx'], 2],
+  ['causal reverse', ['ax1', 'ay1', 'rx ry1*'], 3],
   ['effect before its cause', ['rx1', 'ax1'], 2],
 ];
 

@@ -84,3 +84,23 @@ test('a level that does not exist: 2', async () => {
     'si.ts: isolation is "repeatable read"; it must be one of',
   );
 });
+
+test('a reader that began before both writers is no stale read', async () => {
+  const reader = (type: string, reply: unknown) =>
+    line(1, type, ['r', 'post', []], ['r', 'reply', reply]);
+  const writer = (process: number, key: string) =>
+    line(process, 'invoke', ['append', key, 1]) + line(process, 'ok', ['append', key, 1]);
+  const text = reader('invoke', null) + writer(2, 'post') + writer(3, 'reply') + reader('ok', [1]);
+  expect((await checked(text, 'strictly serializable')).out).toMatchInlineSnapshot(`
+    "  VIOLATED  si.jsonl: 3 transactions, not strictly serializable. The strongest level that the history satisfies is serializable.
+      Causal reverse:
+      T1  process 3: append 1 to reply
+      T2  process 1: read post: [], read reply: [1]
+      T3  process 2: append 1 to post
+      T2 read T1's append of 1 to reply.
+      T2 did not see T3's append of 1 to post.
+      So T1 would have to come before T3, which ended before T1 began.
+      SERIALIZABLE allows this, because it may reverse the order of two commits. A concurrent reader can then see the later one without the earlier.
+    "
+  `);
+});

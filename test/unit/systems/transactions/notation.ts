@@ -2,7 +2,7 @@ import type { RecordedTransaction } from '../../../../checker/systems/transactio
 
 /**
  * Transactions that run one after the other, each in a few letters: `ax1 ry23` appends 1 to x, and reads [2, 3] in y. With `!` at the end it
- * was refused, with `?` it was not answered, and with `.` it reads in the end.
+ * was refused, with `?` it was not answered, with `.` it reads in the end, and with `*` it began before all others.
  */
 export const transactionsOf = (...all: readonly string[]): readonly RecordedTransaction[] =>
   all.map((text, at) => {
@@ -14,7 +14,7 @@ export const transactionsOf = (...all: readonly string[]): readonly RecordedTran
           ? ({ kind: 'append', key, value: Number(value) } as const)
           : ({ kind: 'read', key } as const),
       ),
-      from: 2 * at,
+      from: text.endsWith('*') ? -1 : 2 * at,
     };
     if (text.endsWith('?')) return begun;
     const to = 2 * at + 1;
