@@ -31,8 +31,8 @@ export class Linearizer {
 
   isLinearizable(history: CallHistory): boolean {
     const threads = this.#threadsOf(history);
-    const search = new LinearizationSearch(threads, this.#object, undefined, this.#lastOrder);
-    if (search.succeeds() !== true) return false;
+    const search = new LinearizationSearch(threads, this.#object, this.#lastOrder);
+    if (!search.succeeds()) return false;
     this.#lastOrder = search.order;
     return true;
   }

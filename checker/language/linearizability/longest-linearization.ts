@@ -35,7 +35,7 @@ export function linearize(
   const search = new LinearizationSearch(operations, object);
   let longest: readonly number[] = [];
   let minRemaining = Number.POSITIVE_INFINITY;
-  const isLinearizable = search.succeeds(undefined, () => {
+  const isLinearizable = search.succeeds(() => {
     if (search.remaining >= minRemaining) return;
     minRemaining = search.remaining;
     longest = [...search.order];

@@ -4,7 +4,7 @@ import type { Call } from '../../../../checker/index.ts';
 import { MemoisedObject } from '../../../../checker/language/linearizability/memoised-object.ts';
 import { ContradictionFinder } from '../../../../checker/systems/histories/contradiction-finder.ts';
 import { findContradiction } from '../../../../checker/systems/histories/find-contradiction.ts';
-import { findFirstNonLinearizable } from '../../../../checker/systems/histories/just-in-time.ts';
+import { JustInTimeSearch } from '../../../../checker/systems/histories/just-in-time.ts';
 import {
   clientId,
   type RecordedCall,
@@ -37,7 +37,11 @@ test('a history is linearizable exactly if one of its permutations produces the 
       verdicts[holds ? 'holds' : 'violated']++;
       expect(found?.length === 0).toBe(holds);
       const calls = history.map((one) => ({ ...one, client: clientId(one.client) }));
-      const [first] = findFirstNonLinearizable(calls, new MemoisedObject(run.object), 1e6) ?? [];
+      const [first] =
+        new JustInTimeSearch(new MemoisedObject(run.object), 1e6).firstNonLinearizable(
+          calls,
+          'breadth-first',
+        ) ?? [];
       expect(first === undefined).toBe(holds);
       if (first !== undefined) {
         // Without its answer, and those that came later, there is an order.
