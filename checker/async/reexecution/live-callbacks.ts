@@ -13,6 +13,8 @@ const isSame = (one: Origin, other: Origin | undefined): boolean =>
   one.task === other?.task && one.label === other.label;
 
 export class LiveCallbacks {
+  /** The errors that callbacks have thrown. A fake only passes these on. */
+  readonly errors = new Set<unknown>();
   #late: Origin | undefined;
   #holding: { readonly origin: Origin; release?: () => void } | undefined;
 
@@ -20,8 +22,13 @@ export class LiveCallbacks {
   run(origin: Origin, callback: () => unknown): unknown {
     if (origin.task.isDown && !isSame(origin, this.#late)) return undefined;
     return runAs(origin.task, () => {
-      const result = callback();
-      return result instanceof Promise ? result.then((value) => this.#pass(origin, value)) : result;
+      try {
+        const result = callback();
+        if (!(result instanceof Promise)) return result;
+        return result.then((value) => this.#pass(origin, value), this.#rethrow);
+      } catch (error) {
+        return this.#rethrow(error);
+      }
     });
   }
 
@@ -40,6 +47,11 @@ export class LiveCallbacks {
     this.#holding = undefined;
     return release;
   }
+
+  readonly #rethrow = (error: unknown): never => {
+    this.errors.add(error);
+    throw error;
+  };
 
   #pass(origin: Origin, value: unknown): unknown {
     const holding = this.#holding;

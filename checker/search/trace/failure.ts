@@ -3,6 +3,7 @@
 import { range } from '../../language/collections.ts';
 import { callNamed, FunctionFailed, ignoringErrors, stackOf } from '../../language/errors.ts';
 import type { StackFrame } from '../../language/findings/source-location.ts';
+import type { TaskViolation } from '../../language/model/instance.ts';
 import type { Subject } from '../../language/model/subject.ts';
 import { type Predicate, type Property, predicatesOf } from '../../language/property/property.ts';
 import type { Configuration } from '../../language/spec/configuration.ts';
@@ -89,12 +90,13 @@ function evaluateCases(property: Property<Subject>, inputs: readonly PredicateIn
     for (const input of inputs) for (const _ of casesOf(predicate, input));
 }
 
-/**
- * How a task of async code has failed in the last state of an execution, whatever the declared properties expect; undefined if none has.
- */
-export const taskFailureAt = (
-  { model }: Configuration,
+/** The built-in properties of async code that the last state of an execution violates. */
+export function taskViolationsAt(
+  configuration: Configuration,
   execution: ModelExecution,
-): string | undefined =>
-  // The state is one of this model.
-  model.kind === 'system' ? model.taskFailureIn?.(lastStateOf(execution) as never) : undefined;
+): readonly TaskViolation[] {
+  const { model } = configuration;
+  if (model.kind !== 'system') return [];
+  // The state and the configuration are those of this model.
+  return model.taskViolationsIn?.(lastStateOf(execution) as never, configuration as never) ?? [];
+}

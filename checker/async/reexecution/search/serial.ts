@@ -11,7 +11,7 @@ import { actorNameOf, isStart } from '../enabled-step.ts';
 import type { Execution } from '../execution.ts';
 import { withKeyMetadata } from '../serialise.ts';
 import type { CheckSession } from '../session.ts';
-import { describeHang } from './built-in-checks.ts';
+import { waitsIn } from './built-in-checks.ts';
 import { Excuses } from './excuses.ts';
 import { ExecutionState, type PropertyEvidence } from './execution-state.ts';
 import { diff, type FinalData, formatDiff, Mask } from './final-data.ts';
@@ -204,7 +204,7 @@ export class SerialOutcomes {
     while (schedule.length < this.#settings.maxSteps * (tasks.length + 1)) {
       const steps = execution.enabledSteps();
       const step = policy.choose(steps, execution);
-      if (step === undefined && describeHang(execution) !== undefined) break;
+      if (step === undefined && waitsIn(execution).length > 0) break;
       if (step === undefined || isStart(step)) {
         const state = await ExecutionState.capture(execution);
         this.#rejectUnknown(Object.keys(state.byName));

@@ -11,6 +11,8 @@ export interface CallEffect {
   readonly changes: Fields;
   readonly isRead: boolean;
   readonly outcome: CallOutcome;
+  /** Describes the assertion that the method has failed. */
+  readonly failedAssertion?: string | undefined;
   /** False if the method has returned or thrown without a promise. */
   readonly returnsPromise?: boolean;
   /** For a call that sleeps longer than `LATENCY`: the alternative in which the sleep takes virtual time. */

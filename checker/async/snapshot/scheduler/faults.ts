@@ -17,7 +17,14 @@ import {
   type ReadyEvent,
   unprocessedRequests,
 } from './ready-events.ts';
-import { type State, type TaskStep, timedOutIn, withShared, withTimedOut } from './state.ts';
+import {
+  failedAssertionSteps,
+  type State,
+  type TaskStep,
+  timedOutIn,
+  withShared,
+  withTimedOut,
+} from './state.ts';
 import { requestText, responseText } from './step-text.ts';
 import { crashedTask, type TaskState } from './task-state.ts';
 
@@ -162,9 +169,10 @@ function lateEffectSteps({ name, fakes }: Process, state: State): readonly TaskS
   return timedOut.flatMap(({ task, incarnation, id, request }, index) => {
     const effect =
       task === name && effectOf({ name, incarnation, fakes, state, time: () => time }, id, request);
-    if (!effect || effect.isRead) return [];
+    if (!effect) return [];
     const describe = () => `${requestText(request)}, which had timed out, takes effect`;
-    const step = { describe, changes: effect.changes };
-    return [withTimedOut(state, step, timedOut.toSpliced(index, 1))];
+    const step = () =>
+      withTimedOut(state, { describe, changes: effect.changes }, timedOut.toSpliced(index, 1));
+    return [...(effect.isRead ? [] : [step()]), ...failedAssertionSteps(state, effect, step)];
   });
 }

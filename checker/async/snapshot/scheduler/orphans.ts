@@ -13,7 +13,14 @@ import {
   isSynchronous,
   unprocessedRequests,
 } from './ready-events.ts';
-import { type Orphan, orphansIn, type State, type TaskStep, withShared } from './state.ts';
+import {
+  failedAssertionSteps,
+  type Orphan,
+  orphansIn,
+  type State,
+  type TaskStep,
+  withShared,
+} from './state.ts';
 import { requestText } from './step-text.ts';
 
 /** Turns a crash into one that leaves the task's pending requests in flight. Returns no step if none of them can outlive it. */
@@ -86,9 +93,14 @@ export function orphanSteps(
     const effect = effectOf(caller, id, request);
     if (effect === undefined) return [];
     const isWrite = request.fake in effect.changes;
-    if (!isWrite && !orphans.slice(index + 1).some(sharesConnection)) return [];
     const describe = () => inCall(request.call, orphanText(requestText(request)));
-    const step = { describe, changes: effect.changes };
-    return [withShared(state, step, { orphans: orphans.toSpliced(index, 1) })];
+    const step = () =>
+      withShared(
+        state,
+        { describe, changes: effect.changes },
+        { orphans: orphans.toSpliced(index, 1) },
+      );
+    const matters = isWrite || orphans.slice(index + 1).some(sharesConnection);
+    return [...(matters ? [step()] : []), ...failedAssertionSteps(state, effect, step)];
   });
 }
