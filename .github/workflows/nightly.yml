@@ -17,7 +17,7 @@ jobs:
         part: [full, nightly]
     steps:
       - uses: actions/checkout@v6
-        # One test takes the catalogues of earlier versions from the history.
+        # One test takes the catalogue of the last release from the history.
         with: { fetch-depth: 0 }
       - uses: actions/setup-node@v6
         with: { node-version: lts/*, cache: npm }

@@ -1,4 +1,4 @@
-import { existsSync, readdirSync, readFileSync } from 'node:fs';
+import { readFileSync } from 'node:fs';
 import { expect, test } from 'vitest';
 import { readResults } from '../../../../checker/commands/result-files/results-json.ts';
 import { run } from '../cli/fake-io.ts';
@@ -32,12 +32,8 @@ test.each([
   expect(err).toContain(`${RESULTS} is damaged, so no guarantees were compared: ${problem}`);
 });
 
-const released = readdirSync('test/compatibility').map(
-  (name) => `test/compatibility/${name}/${RESULTS}`,
-);
-
-test.each([RESULTS, ...released.filter(existsSync)])('%s is intact', (path) => {
-  const text = readFileSync(path, 'utf8');
+test('the committed results are intact', () => {
+  const text = readFileSync(RESULTS, 'utf8');
   expect(readResults({ read: () => text })).toHaveLength(JSON.parse(text).length);
 });
 

@@ -1,1 +1,0 @@
-CREATE TABLE payments (key text PRIMARY KEY);

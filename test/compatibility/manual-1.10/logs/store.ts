@@ -1,0 +1,3 @@
+import { register } from 'holds';
+
+export const object = register(0);

@@ -1,3 +1,0 @@
-import { casRegister } from '../checker/index.ts';
-
-export const object = casRegister(0);

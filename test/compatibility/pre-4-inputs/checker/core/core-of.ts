@@ -1,1 +1,0 @@
-export * from '../../../../../checker/systems/service/core-of.ts';

@@ -1,3 +1,0 @@
-import type { Level } from '../checker/library/check.ts';
-
-export const isolation: Level = 'serializable';

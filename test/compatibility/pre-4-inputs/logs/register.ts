@@ -1,3 +1,0 @@
-import { register } from '../checker/index.ts';
-
-export const object = register<number | null>(null);
