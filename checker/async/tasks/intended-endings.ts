@@ -7,6 +7,7 @@ import {
 } from '../../language/model/built-in-properties.ts';
 import type { TaskViolation } from '../../language/model/instance.ts';
 import { acceptLine } from '../../language/spec/accept.ts';
+import { redactProse } from '../../language/values/secrets.ts';
 import {
   type Diagnosis,
   type FailureId,
@@ -40,13 +41,21 @@ export function subjectAccepting(
   return found ?? ('task-throws' in accept ? task : undefined);
 }
 
+/** The beginning of a message. It ends before any secret, whose placeholder would not match the message. */
+function quotedPart(message: string): string {
+  const text = inOneLine(message);
+  const shown = redactProse(text);
+  let end = 0;
+  while (end < QUOTED_LENGTH && end < text.length && text[end] === shown[end]) end++;
+  return end === text.length ? text : text.slice(0, end).replace(/ \S*$/, '');
+}
+
 export function failureViolation(failure: FailureId, diagnosis: Diagnosis): TaskViolation {
   const reason = violationText(diagnosis);
   if (isBug(failure.kind)) return { name: NO_TASK_FAILURE, reason };
-  const text = inOneLine(failure.message);
-  const quoted =
-    text.length > QUOTED_LENGTH ? text.slice(0, QUOTED_LENGTH).replace(/ \S*$/, '') : text;
-  const line = acceptLine([{ code: 'task-throws', subject: quoted || failure.task }]);
+  const line = acceptLine([
+    { code: 'task-throws', subject: quotedPart(failure.message) || failure.task },
+  ]);
   const remedy = `If this error is intended, add this to the spec. Any part of its message will do.\n${line}`;
   return { name: NO_TASK_ERROR, reason, remedy };
 }

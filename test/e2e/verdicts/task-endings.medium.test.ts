@@ -115,12 +115,14 @@ describe.each(FORMS)('errors with %s fakes', (form) => {
     'can\'t sell \\ "this"\n  seat',
     `the ticket for ${'a very long journey, '.repeat(9)}is gone`,
     'ann',
+    'postgres://shop:hunter2@localhost/shop is full',
   ])(
     'an error that escapes is a violation, until its printed line accepts it: %j',
     async (message) => {
       const subject = specOf({ ann: buy(message), bob: buy(message) });
       const report = await expectVerdict(subject, 'VIOLATED');
       expect(report).toContain(`"${NO_TASK_ERROR}" fails`);
+      expect(report).not.toContain('hunter2');
       const passed = await expectVerdict(withPrintedAccept(subject, report), 'HOLDS');
       expect(passed).not.toMatch(/task-throws|unused-accept/);
     },
