@@ -23,26 +23,26 @@ const pairs = (seedOffset: number) =>
         }),
       ];
 
+let real: RealPrisma;
+beforeAll(async () => {
+  if (!missingPrisma) real = await realPrisma();
+}, 300_000);
+afterAll(() => real?.stop());
+
+/** The result of a statement. An error is described by what code can test. */
+const resultOf = async (table: object, [method, args]: readonly [string, object]) => {
+  try {
+    return await Reflect.apply(Reflect.get(table, method), table, [args]);
+  } catch (error) {
+    const classes = ['PrismaClientKnownRequestError', 'PrismaClientValidationError'].filter(
+      (name) => error instanceof real.errors[name]!,
+    );
+    const { name, code } = Object(error);
+    return { name, code, classes };
+  }
+};
+
 describe.skipIf(missingPrisma)('fakePrisma, compared with Prisma on PostgreSQL', () => {
-  let real: RealPrisma;
-  beforeAll(async () => {
-    real = await realPrisma();
-  }, 300_000);
-  afterAll(() => real?.stop());
-
-  /** The result of a statement. An error is described by what code can test. */
-  const resultOf = async (table: object, [method, args]: readonly [string, object]) => {
-    try {
-      return await Reflect.apply(Reflect.get(table, method), table, [args]);
-    } catch (error) {
-      const classes = ['PrismaClientKnownRequestError', 'PrismaClientValidationError'].filter(
-        (name) => error instanceof real.errors[name]!,
-      );
-      const { name, code } = Object(error);
-      return { name, code, classes };
-    }
-  };
-
   test('random statements have the same results, errors and order of rows', async () => {
     const rows: readonly Item[] = [
       { id: 1, key: 'k1', n: 0, tag: 'a' },
@@ -53,9 +53,9 @@ describe.skipIf(missingPrisma)('fakePrisma, compared with Prisma on PostgreSQL',
       fc.asyncProperty(fc.array(statement, { minLength: 8, maxLength: 16 }), async (statements) => {
         await real.reset(rows, true);
         const fake = new FakeTable<Item>({
-          rows: rows.map((row) => ({ ...row, big: null, at: null, meta: null })),
+          rows: rows.map((row) => ({ ...row, big: null, at: null, meta: null, cost: null })),
           unique: ['key', 'big'],
-          defaults: { key: null, n: null, tag: null, big: null, at: null, meta: null },
+          defaults: { key: null, n: null, tag: null, big: null, at: null, meta: null, cost: null },
         });
         for (const one of [...statements, ['findMany', {}] as const])
           expect(await resultOf(fake, one)).toEqual(await resultOf(real.client.item, one));
@@ -93,4 +93,47 @@ describe.skipIf(missingPrisma)('fakePrisma, compared with Prisma on PostgreSQL',
     },
     600_000,
   );
+});
+
+const NOON = ['2030-01-01T12:00:00.000Z', '2030-01-01T13:00:00+01:00', '2030-01-01T12:30:00Z'];
+
+/** Writes a value into a fresh table, and compares it with each operand. @param sample shows the fake the type of the column */
+async function expectSameCounts(
+  column: string,
+  written: unknown,
+  operands: readonly unknown[],
+  sample?: unknown,
+) {
+  await real.reset([{ id: 1, key: null, n: null, tag: null }], true);
+  const fake = new FakeTable<Item>({ defaults: { [column]: sample ?? null } });
+  for (const table of [fake, real.client.item])
+    await resultOf(table, ['create', { data: { [column]: written } }]);
+  for (const operand of operands)
+    for (const name of ['equals', 'lt', 'gte']) {
+      const count = ['count', { where: { [column]: { [name]: operand } } }] as const;
+      const actual = await resultOf(fake, count);
+      const areTexts = typeof written === 'string' && typeof operand === 'string';
+      // Without a schema, two texts may be rejected instead.
+      if (sample === undefined && areTexts && Object(actual).name === 'ModelError') continue;
+      expect(actual, `${written} ${name} ${operand}`).toEqual(
+        await resultOf(real.client.item, count),
+      );
+    }
+}
+
+test.skipIf(missingPrisma)('a date compares as on the server, even as ISO text', async () => {
+  const dates = [...NOON, ...NOON.map((text) => new Date(text))];
+  const invalid = [0, new Date(Number.NaN), '2030-01-01'];
+  for (const written of dates) {
+    await expectSameCounts('at', written, dates);
+    await expectSameCounts('at', written, [...dates, ...invalid], new Date(0));
+  }
+});
+
+test.skipIf(missingPrisma)('a decimal compares as on the server, even as text', async () => {
+  const costs = ['9.00', '10.00', '9.5', 9.5, 10, real.decimal('9'), real.decimal('10')];
+  for (const written of costs) {
+    await expectSameCounts('cost', written, costs);
+    await expectSameCounts('cost', written, [...costs, '9', '10.0'], real.decimal('0'));
+  }
 });

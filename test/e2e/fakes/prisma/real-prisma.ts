@@ -22,6 +22,7 @@ export interface Item {
   readonly big?: bigint | null;
   readonly at?: Date | null;
   readonly meta?: object | null;
+  readonly cost?: object | null;
 }
 
 export type Items = Omit<FakeTable<Item>, 'rows' | 'lastId' | 'unique' | 'defaults'>;
@@ -70,7 +71,7 @@ export async function realPrisma() {
   const admin = new pg.Client(connection);
   await admin.connect();
   await admin.query(
-    'create table item (id serial primary key, key text unique, n int, tag text, big bigint unique, at timestamp(3), meta jsonb)',
+    'create table item (id serial primary key, key text unique, n int, tag text, big bigint unique, at timestamp(3), meta jsonb, cost numeric)',
   );
   const client: Client & { $disconnect(): Promise<void> } = new PrismaClient({
     adapter: new PrismaPg(connection),
@@ -79,6 +80,7 @@ export async function realPrisma() {
   return {
     client,
     errors,
+    decimal: (text: string): object => new Prisma.Decimal(text),
     /**
      * Replaces the rows, whose ids must count from 1.
      * @param keepsOrder whether the storage must be fresh, so that the order of a scan is predictable

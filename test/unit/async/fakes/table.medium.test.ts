@@ -134,3 +134,29 @@ test.each([
     `FakeTable does not support ${name}.`,
   );
 });
+
+test('a lease whose end was written as ISO text expires, and collides with the same Date', async () => {
+  const leases = new FakeTable<{ id: number; end: Date | string }>({ unique: ['end'] });
+  await leases.create({ data: { end: new Date(1000).toISOString() } });
+  await expect(leases.create({ data: { end: new Date(1000) } })).rejects.toThrow('Unique');
+  expect(await leases.deleteMany({ where: { end: { lt: new Date(1000) } } })).toEqual({ count: 0 });
+  expect(await leases.deleteMany({ where: { end: { lt: new Date(1001) } } })).toEqual({ count: 1 });
+});
+
+test('a decimal that was written as text is compared and added as a number', async () => {
+  const accounts = new FakeTable<{ id: number; balance: string | number }>();
+  await accounts.create({ data: { balance: '100' } });
+  await accounts.create({ data: { balance: '0.10' } });
+  expect(await accounts.count({ where: { balance: { gte: 30 } } })).toBe(1);
+  await accounts.update({ where: { id: 2 }, data: { balance: { increment: 0.2 } } });
+  expect(await accounts.count({ where: { balance: 0.3 } })).toBe(1);
+});
+
+test('two texts are rejected if their order depends on the type of the column', async () => {
+  const table = new FakeTable({ rows: [{ id: 1, cost: '9.00', code: '9', version: '1.10' }] });
+  await expect(table.count({ where: { cost: { gte: '10.00' } } })).rejects.toThrow(
+    "cannot compare '9.00' with '10.00'",
+  );
+  expect(await table.count({ where: { cost: { gte: '8.00' }, code: { gt: '10' } } })).toBe(1);
+  expect(await table.count({ where: { version: '1.1' } })).toBe(0);
+});

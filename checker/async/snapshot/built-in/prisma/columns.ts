@@ -2,13 +2,15 @@
 
 import { fromKeys } from '../../../../language/collections.ts';
 import { invalidArgs, unsupported } from './errors.ts';
-import { rejectSentinel } from './filter.ts';
+import { rejectInvalidDate, rejectSentinel } from './filter.ts';
 import {
   coerce,
   columnOf,
+  convertsText,
   copyOf,
   definedEntries,
   isDecimal,
+  isFraction,
   isLiteral,
   toJsonb,
 } from './values.ts';
@@ -37,18 +39,20 @@ const OPERATIONS = [
 
 /**
  * Compiles the `data` of a statement to a function that returns a changed copy of a row.
- * @param rows existing rows, from which the types of the columns are inferred
+ * @param table its rows and defaults, from which the types of the columns are inferred
  * @throws ModelError if the data has an operation that is not supported
  */
 export function compileUpdate(
   data: unknown,
-  rows: readonly object[],
+  { rows, defaults = {} }: { readonly rows: readonly object[]; readonly defaults?: object },
   isInsert = false,
 ): <Row extends object>(row: Row) => Row {
   if (!isLiteral(data)) throw invalidArgs('Argument `data` is missing.');
   const changes = definedEntries(data).map(([column, change]) => {
-    const sampleRow = rows.find((row) => columnOf(row, column) !== null);
-    const sample = sampleRow && columnOf(sampleRow, column);
+    const values = rows.map((row) => columnOf(row, column));
+    const sample =
+      [...values, columnOf(defaults, column)].find(convertsText) ??
+      values.find((value) => value !== null);
     return [column, compileColumnUpdate(column, change, sample, isInsert)] as const;
   });
   return (row) => ({
@@ -64,8 +68,10 @@ function compileColumnUpdate(
   isInsert: boolean,
 ): (value: unknown) => unknown {
   rejectSentinel(column, change);
-  if (!isLiteral(change))
+  if (!isLiteral(change)) {
+    rejectInvalidDate(column, change, sample);
     return () => (Number.isNaN(change) ? null : copyOf(coerce(change, sample)));
+  }
   const names = Object.keys(change);
   const isArithmetic = names.every((name) => ARITHMETIC.includes(name));
   const isJson =
@@ -77,14 +83,17 @@ function compileColumnUpdate(
   const [[name, amount] = [], ...others] = definedEntries(change);
   if ((amount ?? null) === null || others.length > 0)
     throw invalidArgs(`Argument \`${column}\` needs exactly one operation with a number.`);
-  return (value) => sum(value, amount, name === 'increment' ? 1 : -1);
+  return (value) =>
+    sum(coerce(value, isDecimal(amount) ? amount : sample), amount, name === 'increment' ? 1 : -1);
 }
 
 function sum(value: unknown, amount: unknown, sign: 1 | -1): unknown {
   if (value === null || Number.isNaN(amount)) return null;
   if (isDecimal(value)) return sign === 1 ? value.plus(amount) : value.minus(amount);
   if (typeof value === 'bigint') return value + BigInt(sign) * BigInt(String(amount));
-  return Number(value) + sign * Number(amount);
+  const total = Number(value) + sign * Number(amount);
+  // Text is a Decimal, whose sums have no binary rounding errors.
+  return [value, amount].some(isFraction) ? Number(total.toPrecision(15)) : total;
 }
 
 /** Compiles a `select`. As with Prisma's generated types, the caller knows which columns the result has. */

@@ -1,7 +1,16 @@
 /** Evaluates the `where` argument of Prisma statements for `FakeTable`, with SQL's three-valued logic. */
 
+import { ModelError } from '../../../../language/errors.ts';
 import { invalidArgs, unsupported } from './errors.ts';
-import { coerce, columnOf, definedEntries, isLiteral, sqlValue } from './values.ts';
+import {
+  columnOf,
+  definedEntries,
+  isFraction,
+  isIsoDate,
+  isLiteral,
+  sqlPair,
+  sqlValue,
+} from './values.ts';
 
 /** A column's value, or comparisons that it must satisfy. */
 type Condition<Value> = Value | Comparisons<Value> | undefined;
@@ -62,7 +71,7 @@ function operatorTests(column: string, name: string, operand: unknown): readonly
   }
   if (!Object.hasOwn(ORDERINGS, name)) unsupported(`${column}: { ${name}: … }`);
   if (sqlValue(operand) === null) throw invalidArgs(`Argument \`${name}\` must not be null.`);
-  return [comparison(column, operand, ORDERINGS[name]!)];
+  return [comparison(column, operand, ORDERINGS[name]!, true)];
 }
 
 type Comparison = (value: never, operand: never) => boolean;
@@ -88,17 +97,60 @@ function isIn(column: string, operands: unknown): Test {
     value === null && tests.length > 0 ? null : tests.some((test) => test(value) === true);
 }
 
-function comparison(column: string, operand: unknown, compare: Comparison): Test {
+function comparison(
+  column: string,
+  operand: unknown,
+  compare: Comparison,
+  isOrdering = false,
+): Test {
   rejectSentinel(column, operand);
+  rejectInvalidDate(column, operand);
+  // Values of one column are mutually comparable.
+  const holdsFor = ([a, b]: readonly unknown[]) => compare(a as never, b as never);
   return (value) => {
     if (value === null) return null;
+    const pair = [value, operand];
+    if (pair.every((side) => typeof side === 'string')) {
+      const typed = typedTexts(pair, isOrdering);
+      if (holdsFor(typed) !== holdsFor(pair)) rejectAmbiguous(column, pair);
+      return holdsFor(pair);
+    }
+    // Only a Decimal column takes both text and numbers.
+    const isDecimalText =
+      pair.map(String).some(isFraction) || (isOrdering && typeof value === 'string');
+    if (isMistyped(value, operand) && isDecimalText) return holdsFor(pair.map(Number));
     if (isMistyped(value, operand))
       throw invalidArgs(
         `Argument \`${column}\`: expected a ${typeof value}, not a ${typeof operand}.`,
       );
-    // Values of one column are mutually comparable.
-    return compare(sqlValue(value) as never, sqlValue(coerce(operand, value)) as never);
+    rejectInvalidDate(column, operand, value);
+    return holdsFor(sqlPair(value, operand));
   };
+}
+
+/** Two texts as a DateTime or Decimal column would compare them, if they may be from one. Versions such as 1.1 and 1.10 are not equal. */
+function typedTexts(pair: readonly string[], isOrdering: boolean): readonly unknown[] {
+  if (pair.every(isIsoDate)) return pair.map((text) => Date.parse(text));
+  const numbers = pair.map(Number);
+  return isOrdering && pair.some(isFraction) && !numbers.some(Number.isNaN) ? numbers : pair;
+}
+
+function rejectAmbiguous(column: string, [value, operand]: readonly string[]): never {
+  throw new ModelError(
+    `FakeTable cannot compare '${value}' with '${operand}', because the result depends on the type of the column ${column}, and a table has no schema. For a DateTime or a Decimal, put a Date or a Decimal into that column of the table's defaults or rows. For a String, override findMany in a subclass.`,
+  );
+}
+
+/**
+ * @param sample another value of the column
+ * @throws the error of Prisma for an invalid Date, and for anything but a date in a column of dates
+ */
+export function rejectInvalidDate(column: string, value: unknown, sample?: unknown): void {
+  const isInvalid =
+    value instanceof Date
+      ? Number.isNaN(value.getTime())
+      : sample instanceof Date && sqlValue(value) !== null && !isIsoDate(value);
+  if (isInvalid) throw invalidArgs(`Argument \`${column}\`: expected an ISO-8601 DateTime.`);
 }
 
 /**

@@ -2,7 +2,7 @@
 
 import { uniqueViolation } from './errors.ts';
 import type { UniqueKeys } from './filter.ts';
-import { columnOf, setHidden, sqlValue } from './values.ts';
+import { columnOf, setHidden, sqlPair } from './values.ts';
 
 /** The storage of a table. */
 export interface Heap<Row extends object = object> {
@@ -42,8 +42,8 @@ export const uniqueKeysOf = ({ unique = [] }: Heap): UniqueKeys => [
 /** Whether two rows violate a unique constraint. As in SQL, NULL equals nothing. */
 export const collide = (key: readonly string[], a: object, b: object): boolean =>
   key.every((column) => {
-    const value = sqlValue(columnOf(a, column));
-    return value !== null && value === sqlValue(columnOf(b, column));
+    const [one, other] = sqlPair(columnOf(a, column), columnOf(b, column));
+    return one !== null && one === other;
   });
 
 /** Observes a statement while transactions are open, when a table holds only the rows that this statement may see. */

@@ -75,7 +75,7 @@ export class FakeTable<Row extends object> {
   async create(args: { readonly data: Partial<Row>; readonly select?: Select<Row> }): Promise<Row> {
     allowOnly(args, 'data', 'select');
     const project = compileSelect<Row>(args.select);
-    const change = compileUpdate(args.data, this.rows, true);
+    const change = compileUpdate(args.data, this, true);
     const id: unknown = Reflect.get(args.data, 'id');
     if (id === null) throw invalidArgs('Argument `id` must not be null.');
     const row = change(blankRow(this, id ?? nextId(this)));
@@ -89,7 +89,7 @@ export class FakeTable<Row extends object> {
   }): Promise<{ count: number }> {
     rejectSelect(args, 'updateMany');
     const { data, ...query } = args;
-    const change = compileUpdate(data, this.rows);
+    const change = compileUpdate(data, this);
     const matches = await this.findMany(query);
     if (isEmpty(data)) return { count: matches.length };
     const rows = lockRows(this, matches);
@@ -104,7 +104,7 @@ export class FakeTable<Row extends object> {
   }): Promise<Row> {
     const { data, select, ...query } = args;
     const project = compileSelect<Row>(select);
-    const change = compileUpdate(data, this.rows);
+    const change = compileUpdate(data, this);
     const matches = await findOne(this, query);
     const [before] = isEmpty(data) ? matches : lockRows(this, matches);
     if (before === undefined) throw notFound();

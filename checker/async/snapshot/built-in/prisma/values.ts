@@ -58,6 +58,23 @@ export function coerce(value: unknown, sample: unknown): unknown {
   return value;
 }
 
+/** Whether a value shows that its column is a DateTime or a Decimal, to which Prisma converts text. */
+export const convertsText = (value: unknown): boolean => value instanceof Date || isDecimal(value);
+
+/** The primitives as which two values of one column compare. Either may be text that was written before the type was known. */
+export const sqlPair = (a: unknown, b: unknown): readonly [unknown, unknown] => [
+  sqlValue(coerce(a, b)),
+  sqlValue(coerce(b, a)),
+];
+
+/** The only text that Prisma accepts for a DateTime. */
+export const isIsoDate = (value: unknown): boolean =>
+  typeof value === 'string' &&
+  /^\d{4}-\d\d-\d\d[T ]\d\d:\d\d:\d\d(\.\d+)?(Z|[+-]\d\d:\d\d)$/i.test(value);
+
+export const isFraction = (value: unknown): boolean =>
+  typeof value === 'string' && /^-?\d*\.\d+$/.test(value);
+
 /** A copy that shares no arrays, literals or Dates with the original. Other instances are assumed to be immutable. */
 export function copyOf<Value>(value: Value): Value;
 export function copyOf(value: unknown): unknown {
