@@ -1,6 +1,6 @@
 import fc from 'fast-check';
 import { Redis } from 'ioredis';
-import { afterAll, expect, test } from 'vitest';
+import { afterAll, expect, onTestFinished, test } from 'vitest';
 import { FakeRedis } from '../../../checker/index.ts';
 import { endServers, missingRedis, redisServer } from '../../support/servers.ts';
 
@@ -18,12 +18,15 @@ const mostly = (usual: readonly unknown[], ...odd: readonly unknown[]) =>
     { arbitrary: fc.constantFrom(...odd), weight: 1 },
   );
 
-const KEYS = ['a', 'b', 'constructor', '__proto__', '', '7'];
-const key = mostly(['a', 'b'], 'constructor', '__proto__', '', 7);
+/** None of these is UTF-8 except the last, which is what the others decode to. */
+const BINARY = ['ff', 'fe', 'e282', '41c3a9ff', 'efbfbd'].map((hex) => Buffer.from(hex, 'hex'));
+
+const KEYS = ['a', 'b', 'constructor', '__proto__', '', '7', ...BINARY];
+const key = mostly(['a', 'b'], 'constructor', '__proto__', '', 7, ...BINARY);
 const value = mostly(
   ['1', 7, 'x'],
   ...['', '1.0', ' 1', '007', '-0', '1e3', '9007199254740993', '9223372036854775807'],
-  ...[null, undefined, 1.5, Buffer.from('x')],
+  ...[null, undefined, 1.5, Buffer.from('x'), ...BINARY],
 );
 
 // Lifetimes differ by far more than a test takes.
@@ -93,7 +96,11 @@ const step = fc.oneof(
 /** Errors are compared by name and message, and lifetimes after rounding, since the server's clock runs. */
 function normalised(reply: unknown): unknown {
   if (Array.isArray(reply)) return reply.map(normalised);
-  if (reply instanceof Error) return `${reply.name}: ${reply.message.trim()}`;
+  if (reply instanceof Error)
+    return [
+      `${reply.name}: ${reply.message.trim()}`,
+      normalised(Reflect.get(reply, 'previousErrors')),
+    ];
   if (typeof reply !== 'number' || reply < 900) return reply;
   // ioredis rounds unsafe integers in its own way.
   if (reply > 3e6) return reply.toPrecision(12);
@@ -131,4 +138,21 @@ test.skipIf(missingRedis)('FakeRedis replies to random commands as Redis does', 
   } finally {
     real.disconnect();
   }
+});
+
+test.skipIf(missingRedis)('only the same bytes release a lock, as in Redis', async () => {
+  const real = new Redis((await redisServer({ appendonly: 'no' })).port, '127.0.0.1');
+  onTestFinished(() => real.disconnect());
+  const tokens = [...BINARY, '\ufffd', 'Aé\ufffd'];
+  const replies = async (redis: object) => {
+    const all: unknown[] = [];
+    for (const held of tokens)
+      for (const given of tokens) {
+        await call(redis, ['set', 'lock', held]);
+        all.push(await call(redis, ['get', 'lock']));
+        all.push(await call(redis, ['eval', RELEASE, 1, 'lock', given]));
+      }
+    return all;
+  };
+  expect(await replies(new FakeRedis())).toEqual(await replies(real));
 });

@@ -3,6 +3,7 @@
  * key's type, and its exact contents if the plain value is incomplete. The key that marks a test database is omitted.
  */
 
+import { decodeEscaping } from '../../tasks/values/bytes.ts';
 import { type KeyDetails, type Keys, withDetails } from '../server-data.ts';
 import type { RedisClient } from './client.ts';
 import { forEachKey, MARKER_KEY } from './keys.ts';
@@ -16,21 +17,11 @@ const READ = forEachKey(`local kind, groups = redis.call('TYPE', key).ok, {}
     groups[at] = { group[2], group[8], redis.call('XPENDING', key, group[2], '-', '+', group[6]) } end
   if key ~= '${MARKER_KEY}' then all[#all + 1] = { key, kind, redis.call('PTTL', key), redis.call(unpack(read)), groups } end`);
 
-/** A sequence that may be a character of UTF-8, or else a single byte outside ASCII. */
-const SEQUENCE =
-  /[\xc2-\xdf][\x80-\xbf]|[\xe0-\xef][\x80-\xbf]{2}|[\xf0-\xf4][\x80-\xbf]{3}|[\x80-\xff]/g;
-const REPLACEMENT = '\ufffd';
-
 /** Different bytes give different strings: a byte that is not UTF-8 becomes U+FFFD and its two hexadecimal digits. */
-function decodeLosslessly(value: Value | undefined): string {
-  const text = stringOf(value);
-  if (!text.includes(REPLACEMENT) || !Buffer.isBuffer(value)) return text;
-  return value.toString('latin1').replace(SEQUENCE, (sequence) => {
-    const bytes = Buffer.from(sequence, 'latin1');
-    if (!bytes.toString().includes(REPLACEMENT)) return bytes.toString();
-    return bytes.toString('hex').replace(/../g, `${REPLACEMENT}$&`);
-  });
-}
+const decodeLosslessly = (value: Value | undefined): string =>
+  Buffer.isBuffer(value)
+    ? decodeEscaping(value, (byte) => `\ufffd${byte.toString(16)}`)
+    : stringOf(value);
 
 const sortedObject = <Item>(entries: readonly (readonly [string, Item])[]) =>
   Object.fromEntries(entries.toSorted(([a], [b]) => (a < b ? -1 : 1)));

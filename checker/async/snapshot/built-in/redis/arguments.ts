@@ -2,6 +2,7 @@
 
 import { ModelError } from '../../../../language/errors.ts';
 import { isObject } from '../../../../language/validators.ts';
+import { decodeEscaping } from '../../../tasks/values/bytes.ts';
 
 /** An argument as ioredis accepts it. */
 export type Argument = string | number | Uint8Array;
@@ -52,8 +53,25 @@ export function encode(command: string, args: readonly unknown[]): [string, stri
   const error = arityError(command, args);
   if (error !== undefined) throw error;
   // A command that reads the second string has at least two.
-  return args.flat().map((arg) => String(arg ?? '')) as [string, string, ...string[]];
+  return args.flat().map(toText) as [string, string, ...string[]];
 }
+
+/** A byte that is not UTF-8 is stored as a lone surrogate, which no valid text contains. */
+const SURROGATES = 0xdc00;
+
+const toText = (arg: unknown): string =>
+  globalThis.Buffer?.isBuffer(arg)
+    ? decodeEscaping(arg, (byte) => String.fromCharCode(SURROGATES + byte)).replaceAll(
+        '\udcef\udcbf\udcbd',
+        '\ufffd',
+      )
+    : String(arg ?? '');
+
+/** A stored value as ioredis decodes it, with U+FFFD for bytes that are not UTF-8. */
+export const toReply = (text: string): string =>
+  text.replaceAll(/[\udc80-\udcff]+/gu, (run) =>
+    new TextDecoder().decode(Uint8Array.from(run, (unit) => unit.charCodeAt(0) - SURROGATES)),
+  );
 
 export const isInt64 = (value: bigint): boolean => BigInt.asIntN(64, value) === value;
 

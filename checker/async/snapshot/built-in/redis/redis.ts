@@ -13,6 +13,7 @@ import {
   parseLifetime,
   parseSetOptions,
   ReplyError,
+  toReply,
 } from './arguments.ts';
 import {
   createMulti,
@@ -40,7 +41,7 @@ export class FakeRedis {
 
   async get(...args: [key: string]): Promise<string | null> {
     const [key] = encode('get', args);
-    return (await this.exists(key)) ? this.texts[key]! : null;
+    return (await this.exists(key)) ? toReply(this.texts[key]!) : null;
   }
 
   async mget(...keys: Keys): Promise<(string | null)[]> {
@@ -152,7 +153,7 @@ export class FakeRedis {
       throw new ModelError(
         'FakeRedis supports only the standard script that releases a lock. Implement your script in TypeScript: class Redis extends FakeRedis { async eval(script: string, …) { … } }.',
       );
-    return (await this.get(key)) === value ? this.del(key) : 0;
+    return (await this.get(key)) !== null && this.texts[key] === value ? this.del(key) : 0;
   }
 
   /** Queues commands that take effect together: `redis.multi().incr('visits').expire('visits', 60).exec()`. */
@@ -165,8 +166,14 @@ export class FakeRedis {
     if (!Array.isArray(commands)) throw new ReplyError('ERR EXEC without MULTI');
     const method = (name: string) => Reflect.get<object, string>(this, name);
     const isBuiltIn = (name: string) => method(name) === Reflect.get(FakeRedis.prototype, name);
-    if (commands.some(([name, ...args]) => isBuiltIn(name) && arityError(name, args)))
-      throw new ReplyError('EXECABORT Transaction discarded because of previous errors.');
+    const previousErrors = commands.flatMap(
+      ([name, ...args]) => (isBuiltIn(name) && arityError(name, args)) || [],
+    );
+    if (previousErrors.length > 0)
+      throw Object.assign(
+        new ReplyError('EXECABORT Transaction discarded because of previous errors.'),
+        { previousErrors },
+      );
     const replies: Replies[number][] = [];
     for (const [name, ...args] of commands) {
       try {
