@@ -89,15 +89,20 @@ test('the report says what else a file has, and whether the verdict may rest on 
   expect(await report('1 :ok :read 12\n2 :invoke :read nil\n2 :ok :read 3')).not.toContain(
     'is not terminated',
   );
-  expect(await report('1 :ok :re')).toContain('HOLDS  logs/one.log: no operation completed');
+  expect(await report('1 :ok :re')).toContain('INCONCLUSIVE  logs/one.log: no operation completed');
   expect(await report('1 :ok :re')).toContain('Line 4 is not terminated');
 });
 
-test('a history in which every call failed is linearizable', async () => {
-  const text = '1 :invoke :write 3\n1 :fail :write 3\n';
+test.each([
+  ['failed', '1 :invoke :write 3\n1 :fail :write 3\n'],
+  [
+    'failed or timed out',
+    '1 :invoke :write 1\n1 :fail :write 1\n2 :invoke :read nil\n2 :info :read nil\n',
+  ],
+])('a history in which every call %s is no pass', async (_, text) => {
   expect(await checked(text)).toMatchObject({
-    code: 0,
-    out: '  HOLDS  logs/one.log: no operation completed, so the history is trivially linearizable.\n',
+    code: 3,
+    out: '  INCONCLUSIVE  logs/one.log: no operation completed.\n',
   });
 });
 

@@ -91,9 +91,9 @@ test('text before a line does not hide it', () => {
   expect(checked(REGISTER, ...prefixed)).toMatch(/^violated/);
 });
 
-test('a file without client lines is trivially linearizable', () => {
+test('a file without client lines is inconclusive', () => {
   expect(checked(REGISTER, '{:process :nemesis, :type :info, :f :start}')).toMatch(
-    /^holds: no operation/,
+    /^inconclusive: no operation/,
   );
 });
 

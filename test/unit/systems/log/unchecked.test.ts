@@ -155,27 +155,21 @@ describe('a map', () => {
     logOf(model, checked, { state: { node: state }, message: (message) => message });
   const mapping = storeLog((data) => ({ data }));
 
-  test('that lacks keys is named once', async () => {
+  test('that lacks a key is a mismatch, which names the key and both remedies', async () => {
     expect(await unchecked(mapping, [line('put', { data: { x: 1, y: 2 } })])).toEqual([]);
-    const lost = line('put', { data: { x: 1 } });
-    expect(await unchecked(mapping, [lost, lost])).toMatchInlineSnapshot(`
-      [
-        "log:1: the map state.data of node lacks the model's key y, so a lost entry would go unnoticed. Pino and JSON.stringify write a native Map as {}, so log Object.fromEntries(map). If the log has only the changed keys, return map.toObject() in the mapping's state.",
-      ]
-    `);
-    expect(await unchecked(mapping, [line('put', { data: new Map([['y', 99]]) })])).toHaveLength(1);
+    for (const data of [{ y: 2 }, new Map([['y', 2]]), {}])
+      expect(() => expect([line('put', { data })]).toBeARunOf(mapping)).toThrow(
+        /data\.x: the log has no value, but the model has 1\..*fromEntries.*toObject/s,
+      );
   });
 
-  test('is not named if the line omits it, or another interpretation of the line matches', async () => {
+  test('matches if the line omits it, or another interpretation of the line matches', async () => {
     expect(await unchecked(mapping, [{ ...line('put', {}), level: 30 }])).toEqual([]);
     const twice = () => [{ ...line('put', { data: { y: 3 } }), before: { data: {} } }, line('put')];
     expect(await unchecked({ ...mapping, line: twice }, [{}])).toEqual([]);
   });
 
-  test('is compared as a whole with its size, and in part as an object', async () => {
-    const whole = storeLog((data) => ({ data, size: data.size }));
-    expect(await unchecked(whole, [line('put', { data: { x: 1, y: 2 }, size: 2 })])).toEqual([]);
-    expect([line('put', { data: { x: 1 }, size: 1 })]).not.toBeARunOf(whole);
+  test('is compared in part as an object', async () => {
     const changed = storeLog((data) => ({ data: data.toObject() }));
     expect(await unchecked(changed, [line('put', { data: { y: 2 } })])).toEqual([]);
     expect([line('put', { data: { y: 3 } })]).not.toBeARunOf(changed);
@@ -196,13 +190,11 @@ describe('lines', () => {
     message: (message) => message,
   });
 
-  test('that compare nothing are named', async () => {
+  test('that compare nothing are rejected', async () => {
     const misspelt = { process: 'node', action: 'greet', sends: [], after: {} };
-    expect(await unchecked(mapping, [misspelt, misspelt])).toMatchInlineSnapshot(`
-      [
-        "Nothing was compared, because no line has act, receives, restarts, sends, before or after. Check the spelling of these fields.",
-      ]
-    `);
+    expect(() => expect([misspelt, misspelt]).toBeARunOf(mapping)).toThrow(
+      'Nothing was compared, because no line has act',
+    );
     expect(await unchecked(mapping, [misspelt, { process: 'node', after: { n: 0 } }])).toEqual([]);
   });
 
