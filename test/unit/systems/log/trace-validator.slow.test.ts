@@ -153,7 +153,8 @@ test('a log may omit the sender of a message, and some actions', () => {
   const clear = { matched: 4, mismatches: [], isAmbiguous: false };
   expect(explanationOf([...server, ...asking])).toMatchObject(clear);
   expect(explanationOf([...waiting, ...server], ['ask'])).toMatchObject(clear);
-  expect(explanationOf([{ process: 'client-1' }], ['ask'])).toMatchObject({ isAmbiguous: true });
+  const undecided = [{ process: 'client-1' }, { process: 'server', after: { queue: [] } }];
+  expect(explanationOf(undecided, ['ask'])).toMatchObject({ isAmbiguous: true });
 });
 
 test('every log that the model generates matches, in any order of the hosts', () => {
