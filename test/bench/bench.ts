@@ -1,7 +1,7 @@
 import { availableParallelism, cpus } from 'node:os';
 import { Command, Option } from 'commander';
 import { UsageError } from '../../checker/language/errors.ts';
-import { pluralise } from '../../checker/output/report/numbers.ts';
+import { pluralise } from '../../checker/output/text/numbers.ts';
 import { checkOut, compare, HEADER, rowOf, together } from './against.ts';
 import { CASES, DOCUMENTED_CASES } from './cases.ts';
 import { DEEP_BUG_NAMES, measureDeepBugs } from './deep-bugs.ts';

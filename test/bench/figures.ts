@@ -1,7 +1,7 @@
 import { readFileSync, writeFileSync } from 'node:fs';
 import { availableParallelism, cpus, totalmem } from 'node:os';
 import { join } from 'node:path';
-import { pluralise } from '../../checker/output/report/numbers.ts';
+import { pluralise } from '../../checker/output/text/numbers.ts';
 import { HERE, type Usage } from './run.ts';
 
 const PAGE = join(HERE, 'docs/explanations/performance.md');

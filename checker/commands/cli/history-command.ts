@@ -1,8 +1,8 @@
 import { ModelError } from '../../language/errors.ts';
-import { coloursFor } from '../../output/report/colours.ts';
 import { fitTo } from '../../output/report/fit.ts';
 import { savedFileLines } from '../../output/report/terminal.ts';
 import { colourOf, VERDICT_LABELS } from '../../output/report/verdict.ts';
+import { coloursFor } from '../../output/text/colours.ts';
 import { checkHistoryFile } from '../../systems/histories/check-file.ts';
 import type { CheckedHistory } from '../../systems/histories/check-history.ts';
 import { validateHistoryModule } from '../../systems/histories/read-history.ts';

@@ -1,18 +1,18 @@
 /** Writes the files that `--output` and `--report` request: reports for CI, traces for other tools, state graphs and the HTML page. */
 
 import type { Configuration } from '../../language/spec/configuration.ts';
-import { MAX_SUMMARY_BYTES, toAnnotations, toSummary } from '../../output/render/formats/github.ts';
+import { MAX_SUMMARY_BYTES, toAnnotations, toSummary } from '../../output/ci/github.ts';
+import { toJUnit } from '../../output/ci/junit.ts';
+import { toSarif } from '../../output/ci/sarif.ts';
+import { mapPaths, type Suite } from '../../output/ci/suite.ts';
 import { traceToItf } from '../../output/render/formats/itf.ts';
-import { toJUnit } from '../../output/render/formats/junit.ts';
 import { toLcov } from '../../output/render/formats/lcov.ts';
 import { traceToMermaid } from '../../output/render/formats/mermaid.ts';
-import { toSarif } from '../../output/render/formats/sarif.ts';
 import { traceToShiViz } from '../../output/render/formats/shiviz.ts';
-import { mapPaths, type Suite } from '../../output/render/formats/suite.ts';
 import { dotToSvg } from '../../output/render/graphviz-svg.ts';
 import { stateGraphToDot } from '../../output/render/state-graph-dot.ts';
-import { coloursFor } from '../../output/report/colours.ts';
 import { savedFileLines } from '../../output/report/terminal.ts';
+import { coloursFor } from '../../output/text/colours.ts';
 import type { CheckResult } from '../../search/engine/result.ts';
 import { referenceStateGraph } from '../../search/trace/state-graph.ts';
 import type { Trace } from '../../search/trace/trace.ts';

@@ -1,5 +1,5 @@
 import type { Trace } from '../../search/trace/trace.ts';
-import { lineWidth, wrapAfter } from '../report/layout.ts';
+import { lineWidth, wrapAfter } from '../text/layout.ts';
 
 /** The number of sentences that fit on a screen beside the verdict. */
 const MAX_SHOWN = 5;

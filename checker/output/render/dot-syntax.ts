@@ -1,7 +1,7 @@
 /** Writes text in the DOT language, so that Graphviz never takes it for syntax. */
 
 import { escapeInvisible } from '../../language/values/escape.ts';
-import { clip, WIDTH, wrapLines } from '../report/layout.ts';
+import { clip, WIDTH, wrapLines } from '../text/layout.ts';
 
 /** Graphviz interprets backslashes and character entities in labels. */
 export const escapeDot = (text: string): string =>

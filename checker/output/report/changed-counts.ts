@@ -1,9 +1,9 @@
 /** Finds and formats the counts that differ from those in `results.json`. A search that has shrunk may no longer test anything. */
 
 import type { CheckResult } from '../../search/engine/result.ts';
-import type { Colours } from './colours.ts';
-import { wrapAfter } from './layout.ts';
-import { count } from './numbers.ts';
+import type { Colours } from '../text/colours.ts';
+import { wrapAfter } from '../text/layout.ts';
+import { count } from '../text/numbers.ts';
 import { type CheckReport, failureToShow, isAsDeclared, unitOf } from './outcome.ts';
 import type { SpecResults } from './spec-results.ts';
 

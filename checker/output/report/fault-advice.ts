@@ -7,7 +7,7 @@ import { escapeInvisible } from '../../language/values/escape.ts';
 import { joinNames } from '../../language/values/format.ts';
 import { downAtEnd } from '../../search/trace/phrases.ts';
 import type { Trace } from '../../search/trace/trace.ts';
-import { pluralise } from './numbers.ts';
+import { pluralise } from '../text/numbers.ts';
 import { type CheckReport, expectationOf, failureToShow } from './outcome.ts';
 
 /** A variant that fails as expected needs no advice, since its budgets are deliberate. */

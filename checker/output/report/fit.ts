@@ -1,7 +1,7 @@
 /** Fits a report to the terminal that shows it. Text for a pipe or a file is the same whatever the terminal. */
 
+import { lineWidth, withLineWidth } from '../text/layout.ts';
 import { commandLine } from './command-line.ts';
-import { lineWidth, withLineWidth } from './layout.ts';
 
 export interface Stream {
   readonly isTerminal: boolean;

@@ -5,9 +5,9 @@ import type { Spec } from '../../language/spec/spec.ts';
 import { escapeInvisible } from '../../language/values/escape.ts';
 import type { PropertyResult } from '../../search/engine/result.ts';
 import type { WideningResult } from '../../search/other-sizes/widening/widen.ts';
-import type { Colours } from './colours.ts';
-import { table, wrapAfter } from './layout.ts';
-import { count, pluralise } from './numbers.ts';
+import type { Colours } from '../text/colours.ts';
+import { table, wrapAfter } from '../text/layout.ts';
+import { count, pluralise } from '../text/numbers.ts';
 import { scopeLine } from './widening.ts';
 
 /**

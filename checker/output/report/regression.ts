@@ -8,14 +8,14 @@ import { warningsOf } from '../../search/engine/diagnostic.ts';
 import type { Trace } from '../../search/trace/trace.ts';
 import { blockedToText } from '../render/blocked-text.ts';
 import { traceToText } from '../render/trace-text.ts';
+import type { Colours } from '../text/colours.ts';
+import { lineWidth, withLineWidth, wrapAfter, wrapLines } from '../text/layout.ts';
+import { duration, pluralise, rounded } from '../text/numbers.ts';
 import type { CountChange } from './changed-counts.ts';
 import { type CheckError, errorLines, isCheckError, jsonError } from './check-error.ts';
-import type { Colours } from './colours.ts';
 import { diagnosticText } from './diagnostics.ts';
 import { explainVerdict, ORIGINAL_UNVERIFIED } from './explanation/explain-verdict.ts';
 import { changeCounts, type GuaranteeChange } from './guarantees/changes.ts';
-import { lineWidth, withLineWidth, wrapAfter, wrapLines } from './layout.ts';
-import { duration, pluralise, rounded } from './numbers.ts';
 import {
   type CheckReport,
   exceedsDeclaredLimit,

@@ -1,8 +1,8 @@
 import type { ScheduleReplay } from '../../search/replay-schedule.ts';
 import type { ReplayMismatch, ReplayResult } from '../../search/trace/replay.ts';
 import { isCapped } from '../../search/trace/trace.ts';
-import type { Colours } from './colours.ts';
-import { wrapAfter, wrapLines } from './layout.ts';
+import type { Colours } from '../text/colours.ts';
+import { wrapAfter, wrapLines } from '../text/layout.ts';
 
 /**
  * Formats the output of the `replay` command: a saved trace, and whether the current model still reproduces it.

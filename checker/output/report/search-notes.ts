@@ -1,7 +1,7 @@
 import type { CheckResult } from '../../search/engine/result.ts';
+import { wrapAfter } from '../text/layout.ts';
+import { duration, pluralise } from '../text/numbers.ts';
 import { collisionText } from './details.ts';
-import { wrapAfter } from './layout.ts';
-import { duration, pluralise } from './numbers.ts';
 import { inOneThread } from './summary/threads.ts';
 
 /**

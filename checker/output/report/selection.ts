@@ -3,7 +3,7 @@
 import { addTo } from '../../language/collections.ts';
 import type { Spec } from '../../language/spec/spec.ts';
 import { escapeInvisible } from '../../language/values/escape.ts';
-import { wrapAfter } from './layout.ts';
+import { wrapAfter } from '../text/layout.ts';
 
 /** The specs of a run, divided by whether a change may affect them. */
 export interface ChangeSelection {

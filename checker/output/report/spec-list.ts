@@ -4,9 +4,9 @@ import { groupBy } from '../../language/collections.ts';
 import type { Spec } from '../../language/spec/spec.ts';
 import { escapeInvisible } from '../../language/values/escape.ts';
 import { compareNaturally } from '../../language/values/sort-by-key.ts';
+import { maxLength, wrapAfter } from '../text/layout.ts';
 import { checkCommand } from './check-command.ts';
 import { executable } from './command-line.ts';
-import { maxLength, wrapAfter } from './layout.ts';
 
 /** Groups specs by section, ordered by name with numbers in numeric order. Specs without a section come last, under an empty name. */
 export const groupBySection = <Item extends { readonly section?: string | undefined }>(

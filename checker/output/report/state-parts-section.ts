@@ -6,8 +6,8 @@
 import { isNearlyDone } from '../../search/engine/nearly-done.ts';
 import type { CheckResult } from '../../search/engine/result.ts';
 import { COPIES, MESSAGE, mayBeInfinite, type StatePart } from '../../search/engine/state-parts.ts';
-import { clip, lineWidth, table, wrapAfter } from './layout.ts';
-import { count, pluralise } from './numbers.ts';
+import { clip, lineWidth, table, wrapAfter } from '../text/layout.ts';
+import { count, pluralise } from '../text/numbers.ts';
 import { isSettledByViolation } from './outcome.ts';
 
 /** The number of fields to list, and of depths whose sizes are shown. */

@@ -5,11 +5,11 @@ import type { Selection } from '../../language/spec/selection.ts';
 import type { SpecSettings } from '../../language/spec/variant.ts';
 import { escapeInvisible } from '../../language/values/escape.ts';
 import { warningsOf } from '../../search/engine/diagnostic.ts';
+import type { Colours } from '../text/colours.ts';
+import { table, wrapAfter } from '../text/layout.ts';
+import { count } from '../text/numbers.ts';
 import { type CheckError, isCheckError } from './check-error.ts';
-import type { Colours } from './colours.ts';
 import { diagnosticText } from './diagnostics.ts';
-import { table, wrapAfter } from './layout.ts';
-import { count } from './numbers.ts';
 import { type CheckReport, failureToShow, selectionNotes, unitOf } from './outcome.ts';
 import { colourOf, VERDICT_LABELS, verdictOf, warningCountText } from './verdict.ts';
 

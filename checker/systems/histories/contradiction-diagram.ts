@@ -12,7 +12,7 @@ import {
 import { type Box, boxAt, PADDING, type Polyline } from '../../output/render/diagram.ts';
 import { diagramToSvg } from '../../output/render/diagram-svg.ts';
 import { type TextStyle, textWidth, wrapText } from '../../output/render/text.ts';
-import { clip } from '../../output/report/layout.ts';
+import { clip } from '../../output/text/layout.ts';
 import { overlappingCalls } from './contradiction-finder.ts';
 import type { RecordedCall } from './recorded-call.ts';
 import { completionTime } from './timeline.ts';

@@ -5,8 +5,8 @@
 
 import { a, isObject, listOf, validateArguments } from '../../language/validators.ts';
 import { escapeInvisible } from '../../language/values/escape.ts';
-import { clip } from '../../output/report/layout.ts';
-import { pluralise } from '../../output/report/numbers.ts';
+import { clip } from '../../output/text/layout.ts';
+import { pluralise } from '../../output/text/numbers.ts';
 import { anInterval } from '../histories/recorded-call.ts';
 import { countConcurrency, describeConcurrency } from './concurrency.ts';
 import { ANOMALIES, type Anomaly, LEVELS, type Level } from './levels.ts';

@@ -9,7 +9,7 @@ import {
   optional,
   validateArguments,
 } from '../../language/validators.ts';
-import { pluralise } from '../../output/report/numbers.ts';
+import { pluralise } from '../../output/text/numbers.ts';
 import { randomTransactions } from './random-transactions.ts';
 import type { Answer, Operation, RecordedTransaction } from './transaction.ts';
 

@@ -1,6 +1,6 @@
 import { availableParallelism } from 'node:os';
 import { UsageError } from '../../../checker/language/errors.ts';
-import { pluralise } from '../../../checker/output/report/numbers.ts';
+import { pluralise } from '../../../checker/output/text/numbers.ts';
 import { medianOf, medians } from '../against.ts';
 import { captionOf, headerOf, lineOf, twoDigits, writeBlock } from '../figures.ts';
 import { run, type Usage, warmUp } from '../run.ts';

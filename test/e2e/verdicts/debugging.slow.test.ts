@@ -17,8 +17,8 @@ import {
 import { NO_EXCEPTION } from '../../../checker/language/model/built-in-properties.ts';
 import { configure, configureScopes } from '../../../checker/language/spec/configuration.ts';
 import { traceFromJson, traceToJson } from '../../../checker/output/render/trace-json.ts';
-import { createColours } from '../../../checker/output/report/colours.ts';
 import { terminalReport } from '../../../checker/output/report/terminal.ts';
+import { createColours } from '../../../checker/output/text/colours.ts';
 import type { SearchOptions } from '../../../checker/search/engine/result.ts';
 import { replayTrace } from '../../../checker/search/trace/replay.ts';
 import { searching } from '../../oracles/reference/agreement.ts';

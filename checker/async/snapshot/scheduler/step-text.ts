@@ -1,6 +1,6 @@
 /** Describes the steps of tasks with snapshotted fakes for traces: the request, its response, and what the code did next. */
 
-import { clip } from '../../../output/report/layout.ts';
+import { clip } from '../../../output/text/layout.ts';
 import { originalCall } from '../../tasks/driver.ts';
 import { formatValue } from '../../tasks/values/format-value.ts';
 import type { CallOutcome, FakeRequest, ProcessSnapshot } from '../replay/event-log.ts';

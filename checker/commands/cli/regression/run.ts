@@ -3,9 +3,7 @@
 import type { Selection } from '../../../language/spec/selection.ts';
 import type { Spec } from '../../../language/spec/spec.ts';
 import { type CheckError, isCheckError } from '../../../output/report/check-error.ts';
-import { coloursFor } from '../../../output/report/colours.ts';
 import { fitTo } from '../../../output/report/fit.ts';
-import { maxLength } from '../../../output/report/layout.ts';
 import { expectationOf, isFailed } from '../../../output/report/outcome.ts';
 import {
   checkName,
@@ -15,6 +13,8 @@ import {
   regressionLines,
 } from '../../../output/report/regression.ts';
 import { collectSpecResults } from '../../../output/report/spec-results.ts';
+import { coloursFor } from '../../../output/text/colours.ts';
+import { maxLength } from '../../../output/text/layout.ts';
 import { runBatch } from '../../batch.ts';
 import { findBrokenVariants } from '../../broken-variants.ts';
 import type { Files } from '../../io/files.ts';

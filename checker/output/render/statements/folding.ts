@@ -7,7 +7,7 @@ import { formatLocation } from '../../../language/findings/source-location.ts';
 import { formatAbbreviated } from '../../../language/values/abbreviate.ts';
 import { describeTransitionEvent } from '../../../search/semantics/transition-text.ts';
 import type { Trace, TraceStep } from '../../../search/trace/trace.ts';
-import { clip } from '../../report/layout.ts';
+import { clip } from '../../text/layout.ts';
 import { limitChanges, rowChanges, tableOf, withKeyedRows } from './rows.ts';
 
 /** One step, or consecutive steps of one task that are folded into one line. */

@@ -10,7 +10,7 @@ import { formatJson } from '../../../language/values/format.ts';
 import { decodeJson, isJsonObject, type Json } from '../../../language/values/json.ts';
 import type { StateJson } from '../../../search/semantics/transition.ts';
 import type { Trace } from '../../../search/trace/trace.ts';
-import { clip } from '../../report/layout.ts';
+import { clip } from '../../text/layout.ts';
 
 type PrimaryKeys = NonNullable<Trace['primaryKeys']>;
 

@@ -1,5 +1,5 @@
 import type { Trace } from '../../../search/trace/trace.ts';
-import { lineWidth, maxLength } from '../../report/layout.ts';
+import { lineWidth, maxLength } from '../../text/layout.ts';
 import { foldStatements } from './folding.ts';
 
 /** Formats the statements of a trace against a real database for the terminal. A star marks those that are relevant to the violation. */

@@ -1,8 +1,8 @@
 /** Formats the changes to guarantees that `--all` finds. */
 
-import type { Colours } from '../colours.ts';
-import { wrapAfter } from '../layout.ts';
-import { pluralise } from '../numbers.ts';
+import type { Colours } from '../../text/colours.ts';
+import { wrapAfter } from '../../text/layout.ts';
+import { pluralise } from '../../text/numbers.ts';
 
 /** A difference between a spec and `results.json` that may hide a bug. */
 export interface GuaranteeChange {

@@ -11,8 +11,8 @@ import { formatSetting, headingSettings } from '../../../language/spec/heading-s
 import { deepScopesOf } from '../../../language/spec/scopes.ts';
 import type { Spec } from '../../../language/spec/spec.ts';
 import { asyncFaultsOf } from '../../../language/spec/timing-budgets.ts';
+import { pluralise } from '../../text/numbers.ts';
 import { codeBlock, literalText as text } from '../markdown.ts';
-import { pluralise } from '../numbers.ts';
 import { type SpecResults, savedSize } from '../spec-results.ts';
 import { assumptionsOf, omittedActions } from '../summary/assumptions.ts';
 

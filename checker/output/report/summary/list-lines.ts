@@ -1,6 +1,6 @@
 /** Formats the lines of a report that start with a short heading, such as `faults` or `bounds`. */
 
-import { lineWidth, wrapItems } from '../layout.ts';
+import { lineWidth, wrapItems } from '../../text/layout.ts';
 
 const headingCell = (heading: string): string => `  ${heading.padEnd(12)}`;
 

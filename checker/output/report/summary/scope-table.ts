@@ -1,7 +1,7 @@
 /** Formats the table that shows which combination of settings each scope of a check had. */
 
 import { minBy, sumOf } from '../../../language/collections.ts';
-import { lineWidth, maxLength, table, wrapAfter, wrapItems } from '../layout.ts';
+import { lineWidth, maxLength, table, wrapAfter, wrapItems } from '../../text/layout.ts';
 
 /** A parameter, a bound or the network, with its value in each scope: `3`, or `≤ 2`. */
 export interface Setting {

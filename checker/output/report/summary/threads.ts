@@ -2,7 +2,7 @@
 
 import { joinNames } from '../../../language/values/format.ts';
 import type { CheckResult } from '../../../search/engine/result.ts';
-import { pluralise } from '../numbers.ts';
+import { pluralise } from '../../text/numbers.ts';
 import { searchesOf } from '../scopes-section.ts';
 
 const threadsOf = (result: CheckResult) =>

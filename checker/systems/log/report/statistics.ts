@@ -1,8 +1,8 @@
 import { sumOf } from '../../../language/collections.ts';
-import type { Colours } from '../../../output/report/colours.ts';
 import { alignColumns } from '../../../output/report/details.ts';
-import { clip, lineWidth, section, wrapAfter } from '../../../output/report/layout.ts';
-import { count } from '../../../output/report/numbers.ts';
+import type { Colours } from '../../../output/text/colours.ts';
+import { clip, lineWidth, section, wrapAfter } from '../../../output/text/layout.ts';
+import { count } from '../../../output/text/numbers.ts';
 import type { ValidatedLog } from '../validate-log.ts';
 import { describeMismatch, TITLES } from './mismatch.ts';
 

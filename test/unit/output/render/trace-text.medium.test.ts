@@ -3,7 +3,7 @@ import { expect, test } from 'vitest';
 import type { Json } from '../../../../checker/language/values/canonical.ts';
 import { traceFromJson } from '../../../../checker/output/render/trace-json.ts';
 import { causeToText, traceToText } from '../../../../checker/output/render/trace-text.ts';
-import { WIDTH, wrapLines } from '../../../../checker/output/report/layout.ts';
+import { WIDTH, wrapLines } from '../../../../checker/output/text/layout.ts';
 import { everyEnvironment, everyFault, prepared } from './traces.ts';
 
 /** The text of a trace whose only step changes the state of one process. */

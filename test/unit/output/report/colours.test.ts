@@ -1,5 +1,5 @@
 import { expect, test } from 'vitest';
-import { colourPreference, coloursFor } from '../../../../checker/output/report/colours.ts';
+import { colourPreference, coloursFor } from '../../../../checker/output/text/colours.ts';
 
 test.each([
   [{}, true, false],

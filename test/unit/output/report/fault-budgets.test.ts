@@ -1,5 +1,5 @@
 import { expect, test } from 'vitest';
-import { faultBudgets } from '../../../../checker/output/report/fault-budgets.ts';
+import { faultBudgets } from '../../../../checker/output/display/fault-budgets.ts';
 
 test.each([
   [{ network: 'unordered', duplication: 1 }, 'up to 1 duplicate delivery'],

@@ -1,12 +1,6 @@
 import fc from 'fast-check';
 import { expect, test } from 'vitest';
-import {
-  clip,
-  WIDTH,
-  wrap,
-  wrapAfter,
-  wrapLines,
-} from '../../../../checker/output/report/layout.ts';
+import { clip, WIDTH, wrap, wrapAfter, wrapLines } from '../../../../checker/output/text/layout.ts';
 
 const words = fc.array(fc.stringMatching(/^[a-z,]{1,12}$/), { minLength: 1, maxLength: 60 });
 

@@ -1,9 +1,9 @@
 import { expect, test } from 'vitest';
-import { createColours } from '../../../../checker/output/report/colours.ts';
 import { propertyLines } from '../../../../checker/output/report/details.ts';
 import { explainVerdict } from '../../../../checker/output/report/explanation/explain-verdict.ts';
 import { jsonReport } from '../../../../checker/output/report/json.ts';
 import { type CheckReport, expectationOf } from '../../../../checker/output/report/outcome.ts';
+import { createColours } from '../../../../checker/output/text/colours.ts';
 import type { PropertyResult } from '../../../../checker/search/engine/result.ts';
 import { holding } from './results.ts';
 

@@ -1,10 +1,5 @@
 import { expect, test } from 'vitest';
-import {
-  count,
-  duration,
-  perSecond,
-  pluralise,
-} from '../../../../checker/output/report/numbers.ts';
+import { count, duration, perSecond, pluralise } from '../../../../checker/output/text/numbers.ts';
 
 test.each([
   [0, '0'],

@@ -1,8 +1,8 @@
 import { expect, test } from 'vitest';
 import { each, integer, invariant, spec, vocabulary } from '../../../../checker/index.ts';
 import type { ParameterValues } from '../../../../checker/language/model/parameters.ts';
-import { createColours } from '../../../../checker/output/report/colours.ts';
 import { terminalReport } from '../../../../checker/output/report/terminal.ts';
+import { createColours } from '../../../../checker/output/text/colours.ts';
 import type { CheckResult } from '../../../../checker/search/engine/result.ts';
 import { combineResults } from '../../../../checker/search/results/combined-result.ts';
 import { run } from '../../commands/cli/fake-io.ts';

@@ -1,8 +1,8 @@
 import { expect, test } from 'vitest';
-import { createColours } from '../../../../checker/output/report/colours.ts';
 import { explainVerdict } from '../../../../checker/output/report/explanation/explain-verdict.ts';
 import { stateFieldLines } from '../../../../checker/output/report/state-parts-section.ts';
 import { savedTraceLines, terminalReport } from '../../../../checker/output/report/terminal.ts';
+import { createColours } from '../../../../checker/output/text/colours.ts';
 import { reductionFindings } from '../../../../checker/search/diagnostics/reductions.ts';
 import type { Stop } from '../../../../checker/search/engine/result.ts';
 import { combineResults } from '../../../../checker/search/results/combined-result.ts';

@@ -8,7 +8,7 @@ import {
   spec,
   vocabulary,
 } from '../../../../checker/index.ts';
-import { createColours } from '../../../../checker/output/report/colours.ts';
+import { createColours } from '../../../../checker/output/text/colours.ts';
 import { formatLogReport } from '../../../../checker/systems/log/report/report.ts';
 import { validateLog } from '../../../../checker/systems/log/validate-log.ts';
 

@@ -1,5 +1,5 @@
 import { expect, test } from 'vitest';
-import { createColours } from '../../../../checker/output/report/colours.ts';
+import { createColours } from '../../../../checker/output/text/colours.ts';
 import type { LogMapping } from '../../../../checker/systems/log/mapping.ts';
 import { formatLogReport } from '../../../../checker/systems/log/report/report.ts';
 import { validateLog } from '../../../../checker/systems/log/validate-log.ts';

@@ -2,7 +2,7 @@ import fc from 'fast-check';
 import { expect, test } from 'vitest';
 import { each, eachPair, logOf, reachable, spec } from '../../../../checker/index.ts';
 import { traceToText } from '../../../../checker/output/render/trace-text.ts';
-import { createColours } from '../../../../checker/output/report/colours.ts';
+import { createColours } from '../../../../checker/output/text/colours.ts';
 import type { LogEvent } from '../../../../checker/systems/log/mapping.ts';
 import { formatLogReport, mismatchTrace } from '../../../../checker/systems/log/report/report.ts';
 import { validateLog } from '../../../../checker/systems/log/validate-log.ts';

@@ -1,5 +1,5 @@
-import type { Suite } from '../../../../../checker/output/render/formats/suite.ts';
-import { committed } from './committed.ts';
+import type { Suite } from '../../../../checker/output/ci/suite.ts';
+import { committed } from '../render/formats/committed.ts';
 
 /** Every committed counterexample as the failure of a check. */
 export const suites: readonly Suite[] = committed.map(([path, trace]) => {

@@ -2,7 +2,7 @@ import { type ParameterValues, UNLIMITED } from '../../language/model/parameters
 import { FAULT_TABLE, type ProtocolFault } from '../../language/spec/fault-table.ts';
 import { type ChosenSettings, faultSettingsOf } from '../../language/spec/faults.ts';
 import type { SpendableBudgets } from '../../language/spec/spendable-budgets.ts';
-import { pluralise } from './numbers.ts';
+import { pluralise } from '../text/numbers.ts';
 
 const ADJACENT_DUPLICATES = ['adjacent duplicate', 'adjacent duplicates'] as const;
 

@@ -1,7 +1,7 @@
 import { expect, test } from 'vitest';
-import { toAnnotations, toSummary } from '../../../../../checker/output/render/formats/github.ts';
-import type { Suite } from '../../../../../checker/output/render/formats/suite.ts';
-import { golden } from './committed.ts';
+import { toAnnotations, toSummary } from '../../../../checker/output/ci/github.ts';
+import type { Suite } from '../../../../checker/output/ci/suite.ts';
+import { golden } from '../render/formats/committed.ts';
 import { suites } from './suites.ts';
 
 const exclusion = golden('lock-server');

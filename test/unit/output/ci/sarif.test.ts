@@ -1,7 +1,7 @@
 import { readFileSync } from 'node:fs';
 import Ajv from 'ajv';
 import { expect, test } from 'vitest';
-import { toSarif } from '../../../../../checker/output/render/formats/sarif.ts';
+import { toSarif } from '../../../../checker/output/ci/sarif.ts';
 import { suites } from './suites.ts';
 
 const SCHEMA = 'node_modules/@microsoft/jest-sarif/lib/schemas/sarif-2.1.0-rtm.5.json';

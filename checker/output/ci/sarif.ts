@@ -1,13 +1,13 @@
-import { CODES, type FindingCode } from '../../../language/findings/codes.ts';
-import { escapeInvisible } from '../../../language/values/escape.ts';
-import { descriptionOf } from '../../../search/semantics/transition-text.ts';
-import type { Trace } from '../../../search/trace/trace.ts';
-import { displayStepsOf } from '../../display/display-steps.ts';
-import { briefLinesOf } from '../../display/step-lines.ts';
-import { commandLine, shellQuote } from '../../report/command-line.ts';
-import { numberingNote } from '../heading.ts';
-import { withKeyedRows } from '../statements/rows.ts';
-import type { FileLocation, SourceLocator } from './source-locator.ts';
+import { CODES, type FindingCode } from '../../language/findings/codes.ts';
+import { escapeInvisible } from '../../language/values/escape.ts';
+import { descriptionOf } from '../../search/semantics/transition-text.ts';
+import type { Trace } from '../../search/trace/trace.ts';
+import { displayStepsOf } from '../display/display-steps.ts';
+import { briefLinesOf } from '../display/step-lines.ts';
+import type { FileLocation, SourceLocator } from '../render/formats/source-locator.ts';
+import { numberingNote } from '../render/heading.ts';
+import { withKeyedRows } from '../render/statements/rows.ts';
+import { commandLine, shellQuote } from '../report/command-line.ts';
 import {
   hasFailed,
   isFailing,

@@ -1,7 +1,7 @@
 import { expect, test } from 'vitest';
 import { validateXML } from 'xmllint-wasm';
-import { toJUnit } from '../../../../../checker/output/render/formats/junit.ts';
-import type { Suite } from '../../../../../checker/output/render/formats/suite.ts';
+import { toJUnit } from '../../../../checker/output/ci/junit.ts';
+import type { Suite } from '../../../../checker/output/ci/suite.ts';
 import { suites } from './suites.ts';
 
 const attributes = (names: string, type: string): string =>

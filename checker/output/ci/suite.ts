@@ -1,23 +1,24 @@
 /** Converts results to test suites and cases, the common input of the CI formats (JUnit, SARIF and GitHub). */
 
-import { NO_EXCEPTION } from '../../../language/model/built-in-properties.ts';
-import { escapeInvisible, escapeInvisibleInLines } from '../../../language/values/escape.ts';
-import { type Diagnostic, warningsOf } from '../../../search/engine/diagnostic.ts';
-import type { PropertyResult } from '../../../search/engine/result.ts';
-import type { Trace } from '../../../search/trace/trace.ts';
-import { type CountChange, describeCountChange } from '../../report/changed-counts.ts';
-import type { CheckError } from '../../report/check-error.ts';
-import { commandLine } from '../../report/command-line.ts';
-import { explainVerdict } from '../../report/explanation/explain-verdict.ts';
-import { failureText } from '../../report/explanation/failures.ts';
-import { CHANGE_HEADINGS, type GuaranteeChange } from '../../report/guarantees/changes.ts';
+import { NO_EXCEPTION } from '../../language/model/built-in-properties.ts';
+import { escapeInvisible, escapeInvisibleInLines } from '../../language/values/escape.ts';
+import { type Diagnostic, warningsOf } from '../../search/engine/diagnostic.ts';
+import type { PropertyResult } from '../../search/engine/result.ts';
+import type { Trace } from '../../search/trace/trace.ts';
+import type { FileLocation, SourceLocator } from '../render/formats/source-locator.ts';
+import { type CountChange, describeCountChange } from '../report/changed-counts.ts';
+import type { CheckError } from '../report/check-error.ts';
+import { commandLine } from '../report/command-line.ts';
+import { explainVerdict } from '../report/explanation/explain-verdict.ts';
+import { failureText } from '../report/explanation/failures.ts';
+import { CHANGE_HEADINGS, type GuaranteeChange } from '../report/guarantees/changes.ts';
 import {
   type CheckReport,
   failureToShow,
   isFailed,
   selectionNotes,
   unitOf,
-} from '../../report/outcome.ts';
+} from '../report/outcome.ts';
 import {
   type ComparedFile,
   checkName,
@@ -26,9 +27,8 @@ import {
   problemsOf,
   type Regression,
   rowStatus,
-} from '../../report/regression.ts';
-import { VERDICT_LABELS, verdictOf } from '../../report/verdict.ts';
-import type { FileLocation, SourceLocator } from './source-locator.ts';
+} from '../report/regression.ts';
+import { VERDICT_LABELS, verdictOf } from '../report/verdict.ts';
 
 /** The results of one check. */
 export interface Suite {

@@ -1,8 +1,8 @@
-import { sumOf } from '../../../language/collections.ts';
-import { acceptKey } from '../../../language/spec/accept.ts';
-import { escapeInvisibleInLines } from '../../../language/values/escape.ts';
-import { diagnosticText } from '../../report/diagnostics.ts';
-import { traceToText } from '../trace-text.ts';
+import { sumOf } from '../../language/collections.ts';
+import { acceptKey } from '../../language/spec/accept.ts';
+import { escapeInvisibleInLines } from '../../language/values/escape.ts';
+import { traceToText } from '../render/trace-text.ts';
+import { diagnosticText } from '../report/diagnostics.ts';
 import { isFailing, type Suite, type SuiteCase } from './suite.ts';
 
 /**

@@ -1,11 +1,11 @@
 /** Formats results for GitHub Actions: annotations on source lines, and a Markdown job summary. */
 
-import { escapeInvisibleInLines } from '../../../language/values/escape.ts';
-import { diagnosticText } from '../../report/diagnostics.ts';
-import { codeBlock, literalLines } from '../../report/markdown.ts';
-import { duration, pluralise } from '../../report/numbers.ts';
-import { traceToText } from '../trace-text.ts';
-import { traceToMermaid } from './mermaid.ts';
+import { escapeInvisibleInLines } from '../../language/values/escape.ts';
+import { traceToMermaid } from '../render/formats/mermaid.ts';
+import { traceToText } from '../render/trace-text.ts';
+import { diagnosticText } from '../report/diagnostics.ts';
+import { codeBlock, literalLines } from '../report/markdown.ts';
+import { duration, pluralise } from '../text/numbers.ts';
 import {
   hasFailed,
   isFailing,
