@@ -5,6 +5,7 @@ import { MAX_SUMMARY_BYTES, toAnnotations, toSummary } from '../../output/ci/git
 import { toJUnit } from '../../output/ci/junit.ts';
 import { toSarif } from '../../output/ci/sarif.ts';
 import { mapPaths, type Suite } from '../../output/ci/suite.ts';
+import { referenceStateGraph } from '../../output/display/state-graph.ts';
 import { traceToItf } from '../../output/render/formats/itf.ts';
 import { toLcov } from '../../output/render/formats/lcov.ts';
 import { traceToMermaid } from '../../output/render/formats/mermaid.ts';
@@ -14,7 +15,6 @@ import { stateGraphToDot } from '../../output/render/state-graph-dot.ts';
 import { savedFileLines } from '../../output/report/terminal.ts';
 import { coloursFor } from '../../output/text/colours.ts';
 import type { CheckResult } from '../../search/engine/result.ts';
-import { referenceStateGraph } from '../../search/trace/state-graph.ts';
 import type { Trace } from '../../search/trace/trace.ts';
 import { imageFormatOf, renderImage } from '../io/installed-graphviz.ts';
 import type { Io } from '../io/io.ts';

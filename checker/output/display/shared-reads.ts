@@ -6,7 +6,12 @@ import { areEqualJson, type Json } from '../../language/values/canonical.ts';
 import { joinNames } from '../../language/values/format.ts';
 import { decodeJson } from '../../language/values/json.ts';
 import type { StateJson } from '../../search/semantics/transition.ts';
-import { type Actors, actorIn, actorName, entriesByName } from '../../search/trace/actors.ts';
+import {
+  type Actors,
+  actorIn,
+  actorName,
+  entriesByName,
+} from '../../search/trace/annotations/actors.ts';
 import type { StatePath, Trace } from '../../search/trace/trace.ts';
 
 /** A part of the state that a step reads, and that another actor changes at some point of the trace. */

@@ -2,9 +2,9 @@
 
 import { groupBy } from '../../language/collections.ts';
 import { areEqualJson } from '../../language/values/canonical.ts';
-import type { MessageLifetime } from '../../search/trace/message-lifetimes.ts';
-import { briefMessage } from '../../search/trace/phrases.ts';
 import type { DisplayStep } from './display-steps.ts';
+import type { MessageLifetime } from './message-lifetimes.ts';
+import { briefMessage } from './phrases.ts';
 import { describeReads } from './shared-reads.ts';
 
 export interface StepLine {

@@ -7,7 +7,7 @@ import {
   actorIn,
   actorName,
   sharedFields,
-} from '../../search/trace/actors.ts';
+} from '../../search/trace/annotations/actors.ts';
 import type { TraceStep } from '../../search/trace/trace.ts';
 
 /** A step of a state-machine model, prepared for display. */

@@ -3,7 +3,7 @@
 import { groupBy } from '../../language/collections.ts';
 import { stringifyJson } from '../../language/values/canonical.ts';
 import type { MessageJson } from '../../search/semantics/transition.ts';
-import type { MessageLifetime } from '../../search/trace/message-lifetimes.ts';
+import type { MessageLifetime } from '../display/message-lifetimes.ts';
 
 /** A message with all processes to which one step sends it. */
 interface Multicast {

@@ -5,15 +5,16 @@
 import { formatAbbreviated } from '../../language/values/abbreviate.ts';
 import { decodeJson, HIDDEN_FIELD } from '../../language/values/json.ts';
 import type { StateJson } from '../../search/semantics/transition.ts';
-import { actorFields, actorsOf, sharedFields } from '../../search/trace/actors.ts';
-import { describeInitialState } from '../../search/trace/initial-state.ts';
-import { isLost, messageLifetimes, missingMessages } from '../../search/trace/message-lifetimes.ts';
-import { reasonTokens } from '../../search/trace/phrases.ts';
-import { decodeProcess, describeTimers } from '../../search/trace/process-json.ts';
+import { actorFields, actorsOf, sharedFields } from '../../search/trace/annotations/actors.ts';
+import { decodeProcess } from '../../search/trace/process-json.ts';
 import type { Trace } from '../../search/trace/trace.ts';
 import { type DisplayStep, lanesOf } from '../display/display-steps.ts';
+import { describeInitialState } from '../display/initial-state.ts';
+import { isLost, messageLifetimes, missingMessages } from '../display/message-lifetimes.ts';
+import { reasonTokens } from '../display/phrases.ts';
 import { isShown } from '../display/shared-reads.ts';
 import { describeSends, textsOf } from '../display/step-lines.ts';
+import { describeTimers } from '../display/timers.ts';
 import { CHANGE, LANE_NAME, NOTE } from './chart-style.ts';
 import { type Paragraph, textWidth, wrapText } from './text.ts';
 

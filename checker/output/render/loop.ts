@@ -1,7 +1,7 @@
 /** Marks the cycle of a liveness counterexample in its sequence diagram. */
 
-import { describeEnding } from '../../search/trace/phrases.ts';
 import type { Trace } from '../../search/trace/trace.ts';
+import { describeEnding } from '../display/phrases.ts';
 import { LOOP_LABEL, LOOP_TEXT, REGION } from './chart-style.ts';
 import { type Box, boxAt, type Diagram, PADDING, type Point, type Polyline } from './diagram.ts';
 import { heightOf, widthOfAll, wrapText } from './text.ts';

@@ -1,7 +1,7 @@
 /** Derives the message arrows of a sequence diagram from a trace: which step and lane each starts at, and where it ends. */
 
-import { isLost, type MessageLifetime } from '../../search/trace/message-lifetimes.ts';
 import type { DisplayStep } from '../display/display-steps.ts';
+import { isLost, type MessageLifetime } from '../display/message-lifetimes.ts';
 
 /**
  * A message, from the step that sent it to the step that consumed it. Where the network duplicates it, one arrow ends and another starts.

@@ -1,8 +1,8 @@
 /** Draws a trace as a message sequence chart: a lane for each process, time running downward, and an arrow for each message. */
 
-import { messageLifetimes } from '../../search/trace/message-lifetimes.ts';
 import type { Trace } from '../../search/trace/trace.ts';
 import { type DisplayStep, displayStepsOf, lanesOf } from '../display/display-steps.ts';
+import { messageLifetimes } from '../display/message-lifetimes.ts';
 import { drawCalls } from './call-history.ts';
 import { drawArrows } from './chart-arrows.ts';
 import { laneHeaders, lanesToDraw } from './chart-lanes.ts';

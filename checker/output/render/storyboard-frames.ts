@@ -5,10 +5,10 @@
 
 import { filterEntries, sumOf } from '../../language/collections.ts';
 import type { StoryboardPart } from '../../language/spec/storyboard.ts';
-import { describeFrames, shownFrames } from '../../search/trace/key-steps.ts';
 import type { StoryboardFrame, Trace } from '../../search/trace/trace.ts';
 import { type DisplayStep, displayStepsOf } from '../display/display-steps.ts';
 import { describeReads } from '../display/shared-reads.ts';
+import { describeFrames, shownFrames } from '../display/storyboard-notes.ts';
 import {
   BADGE,
   BADGE_NAME,

@@ -4,10 +4,11 @@
  */
 
 import { withThrowingStep } from '../../search/trace/causes/throwing-step.ts';
-import { tornWriteAdvice } from '../../search/trace/causes/torn-writes.ts';
-import { describeFairness, reasonSummary } from '../../search/trace/phrases.ts';
 import type { Trace } from '../../search/trace/trace.ts';
+import { reasonSummary } from '../../search/trace/trace.ts';
 import { displayStepsOf, lanesOf } from '../display/display-steps.ts';
+import { describeFairness } from '../display/phrases.ts';
+import { tornWriteAdvice } from '../display/torn-writes.ts';
 import { storyOf } from './adversary-story.ts';
 import {
   FAIRNESS,

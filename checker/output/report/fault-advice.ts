@@ -5,8 +5,8 @@ import { FAULT_TABLE } from '../../language/spec/fault-table.ts';
 import { faultSettingsOf } from '../../language/spec/faults.ts';
 import { escapeInvisible } from '../../language/values/escape.ts';
 import { joinNames } from '../../language/values/format.ts';
-import { downAtEnd } from '../../search/trace/phrases.ts';
 import type { Trace } from '../../search/trace/trace.ts';
+import { downAtEnd } from '../display/phrases.ts';
 import { pluralise } from '../text/numbers.ts';
 import { type CheckReport, expectationOf, failureToShow } from './outcome.ts';
 

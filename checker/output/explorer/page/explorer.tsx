@@ -5,10 +5,11 @@ import { useEffect, useErrorBoundary, useMemo, useReducer, useState } from 'prea
 import { thrownMessage } from '../../../language/errors.ts';
 import type { Spec } from '../../../language/spec/spec.ts';
 import { isWitness } from '../../../search/semantics/evaluate-predicate.ts';
-import { describeFrames, shownFrames } from '../../../search/trace/key-steps.ts';
 import { markNeedlessFaults } from '../../../search/trace/needless-faults.ts';
-import { describeEnding, describeFairness, reasonSummary } from '../../../search/trace/phrases.ts';
+import { reasonSummary } from '../../../search/trace/trace.ts';
 import { displayStepsOf } from '../../display/display-steps.ts';
+import { describeEnding, describeFairness } from '../../display/phrases.ts';
+import { describeFrames, shownFrames } from '../../display/storyboard-notes.ts';
 import { blockedToText } from '../../render/blocked-text.ts';
 import { describeVariant, numberingNote, verdictLine } from '../../render/heading.ts';
 import { frameHeading } from '../../render/storyboard-frames.ts';

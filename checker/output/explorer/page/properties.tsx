@@ -1,7 +1,7 @@
 import type { JSX } from 'preact';
 import { isLiveness } from '../../../language/property/property.ts';
 import { isWitness } from '../../../search/semantics/evaluate-predicate.ts';
-import { reasonSummary } from '../../../search/trace/phrases.ts';
+import { reasonSummary } from '../../../search/trace/trace.ts';
 import type { PropertyStatus } from '../state-node.ts';
 import type { PaneProps } from './pane-props.ts';
 

@@ -7,8 +7,8 @@ import { formatJson } from '../../../language/values/format.ts';
 import { decodeJson, isJsonObject, isList } from '../../../language/values/json.ts';
 import type { StateJson } from '../../../search/semantics/transition.ts';
 import { formatMessage } from '../../../search/semantics/transition-text.ts';
-import { messagesIn } from '../../../search/trace/message-lifetimes.ts';
 import { decodeProcess } from '../../../search/trace/process-json.ts';
+import { messagesIn } from '../../display/message-lifetimes.ts';
 import type { StateNode } from '../state-node.ts';
 
 /** Formatted values, by field name. */

@@ -2,9 +2,9 @@ import { fromKeys } from '../../../language/collections.ts';
 import type { Json } from '../../../language/values/canonical.ts';
 import { decodeJson, isJsonObject, type JsonObject } from '../../../language/values/json.ts';
 import { actionOf } from '../../../search/semantics/transition-text.ts';
-import { type MessageLifetime, messageLifetimes } from '../../../search/trace/message-lifetimes.ts';
-import { describeEnding } from '../../../search/trace/phrases.ts';
 import type { Trace, TraceStep } from '../../../search/trace/trace.ts';
+import { type MessageLifetime, messageLifetimes } from '../../display/message-lifetimes.ts';
+import { describeEnding } from '../../display/phrases.ts';
 import { traceHeadline, verdictLine } from '../heading.ts';
 import { prettyJson } from '../pretty-json.ts';
 

@@ -2,8 +2,8 @@ import { rulebookLocation } from '../../../language/model/rules.ts';
 import type { Spec } from '../../../language/spec/spec.ts';
 import { instrumentation } from '../../../search/probes/instrumentation.ts';
 import { withThrowingStep } from '../../../search/trace/causes/throwing-step.ts';
-import { brokenRules } from '../../../search/trace/phrases.ts';
 import type { Trace } from '../../../search/trace/trace.ts';
+import { brokenRules } from '../../display/phrases.ts';
 
 /** Adds the doc comments of the rules that a variant breaks to its trace, so that the diagram can state the correct behaviour. */
 export function withRuleComments(trace: Trace, { model }: Spec): Trace {

@@ -16,9 +16,8 @@ import { formatReads } from '../../semantics/read-tracker.ts';
 import { actionOf, laneOf, transitionKey } from '../../semantics/transition-text.ts';
 import { changingSuccessors } from '../check-fairness.ts';
 import { type ModelExecution, statesOf } from '../execution.ts';
-import { describeOverride } from '../phrases.ts';
 import { decisiveCalls } from './blame.ts';
-import { overrideJsons } from './overrides.ts';
+import { describeOverride, overrideJsons } from './overrides.ts';
 
 type Attempt = ReturnType<typeof attemptsIn>[number];
 

@@ -3,11 +3,13 @@
 import { range } from '../../../language/collections.ts';
 import type { OverriddenCall } from '../../../language/model/rules.ts';
 import { jsonOfAnything, stringifyJson } from '../../../language/values/canonical.ts';
+import { describeChanges } from '../../../language/values/describe-changes.ts';
 import { formatJson } from '../../../language/values/format.ts';
 import { decodeJson } from '../../../language/values/json.ts';
 import { uniqueBy } from '../../../language/values/sort-by-key.ts';
 import { unwrapFunction } from '../../../language/values/wrappers.ts';
 import { probesOfModules } from '../../probes/instrumentation.ts';
+import type { Transition } from '../../semantics/transition.ts';
 import type { OverrideJson } from '../trace.ts';
 
 /** The distinct calls of rules that a variant overrides, with both results. Short arguments follow the rule, with their names if its source is known. */
@@ -42,3 +44,21 @@ export function parameterNamesOf(rule: object, count: number): readonly string[]
   const probe = probesOfModules([id]).find((candidate) => candidate.id === id);
   return SUPPLIED_NAMES.get(rule) ?? range(0, count).map((at) => probe?.parameter(at) ?? '');
 }
+
+/**
+ * Describes a rule's original result (`answer`) and the variant's (`instead`): `mayCommit returns true instead of false`, or for a crash
+ * `votedFor server-1 is lost, but should be durable`.
+ */
+export function describeOverride(
+  { rule, answer: original, instead: replacement }: OverrideJson,
+  { kind }: Pick<Transition, 'kind'>,
+): string {
+  const [old, now] = [original, replacement].map(formatJson);
+  const isLong = Math.max(old!.length, now!.length) > MAX_RESULT_LENGTH;
+  if (kind === 'crash') return `${rule}${isLong ? '' : ` (${old})`} is lost, but should be durable`;
+  return isLong
+    ? `${rule} returns a different value: ${describeChanges(original, replacement).join(', ')}`
+    : `${rule} returns ${now} instead of ${old}`;
+}
+
+const MAX_RESULT_LENGTH = 30;

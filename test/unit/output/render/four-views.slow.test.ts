@@ -1,9 +1,9 @@
 import { readdirSync, readFileSync } from 'node:fs';
 import { beforeAll, describe, expect, test } from 'vitest';
 import { exportedSpecs } from '../../../../checker/language/spec/exported-specs.ts';
+import { briefMessage } from '../../../../checker/output/display/phrases.ts';
 import { traceFromJson } from '../../../../checker/output/render/trace-json.ts';
 import type { Transition } from '../../../../checker/search/semantics/transition.ts';
-import { briefMessage } from '../../../../checker/search/trace/phrases.ts';
 import * as fencing from '../../../../specs/fencing.ts';
 import * as paxos from '../../../../specs/paxos.ts';
 import * as raft from '../../../../specs/raft.ts';

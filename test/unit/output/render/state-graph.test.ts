@@ -2,8 +2,8 @@ import { Range } from 'immutable';
 import { expect, test } from 'vitest';
 import { behaviour, spec, system, vocabulary } from '../../../../checker/index.ts';
 import { configure } from '../../../../checker/language/spec/configuration.ts';
+import { referenceStateGraph } from '../../../../checker/output/display/state-graph.ts';
 import { stateGraphToDot } from '../../../../checker/output/render/state-graph-dot.ts';
-import { referenceStateGraph } from '../../../../checker/search/trace/state-graph.ts';
 import { lostUpdateSpec } from '../../../../specs/lost-update.ts';
 import { raftSpec } from '../../../../specs/raft.ts';
 

@@ -18,13 +18,13 @@ import {
   type DisplayStep,
   displayStepsOf,
 } from '../../../../checker/output/display/display-steps.ts';
+import { describeFairness } from '../../../../checker/output/display/phrases.ts';
 import { renumberPath, withNames } from '../../../../checker/output/explorer/named-path.ts';
 import { pathOfTrace } from '../../../../checker/output/explorer/path-of-trace.ts';
 import { PathReplayer } from '../../../../checker/output/explorer/replayed-path.ts';
 import { drawStoryboardTable } from '../../../../checker/output/render/storyboard-table.ts';
 import { traceFromJson, traceToJson } from '../../../../checker/output/render/trace-json.ts';
 import { causeToText, traceToText } from '../../../../checker/output/render/trace-text.ts';
-import { describeFairness } from '../../../../checker/search/trace/phrases.ts';
 import { replayTrace } from '../../../../checker/search/trace/replay.ts';
 import type { Trace, TraceStep } from '../../../../checker/search/trace/trace.ts';
 import {

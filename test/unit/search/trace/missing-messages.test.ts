@@ -1,11 +1,11 @@
 import { describe, expect, test } from 'vitest';
 import { deadlockFree, invariant, reachable, spec, vocabulary } from '../../../../checker/index.ts';
 import { configure } from '../../../../checker/language/spec/configuration.ts';
+import { missingMessages } from '../../../../checker/output/display/message-lifetimes.ts';
 import type { Box } from '../../../../checker/output/render/diagram.ts';
 import { drawSequenceDiagram } from '../../../../checker/output/render/sequence-diagram.ts';
 import { drawStoryboardTable } from '../../../../checker/output/render/storyboard-table.ts';
 import { executionToText } from '../../../../checker/output/render/trace-text.ts';
-import { missingMessages } from '../../../../checker/search/trace/message-lifetimes.ts';
 import type { Trace } from '../../../../checker/search/trace/trace.ts';
 import { findTrace } from './search.ts';
 

@@ -1,7 +1,7 @@
 import { readdirSync, readFileSync } from 'node:fs';
 import { join } from 'node:path';
 import { expect, test } from 'vitest';
-import { readableOrder } from '../../../../checker/search/trace/step-order.ts';
+import { readableOrder } from '../../../../checker/search/trace/annotations/step-order.ts';
 import type { Trace, TraceStep } from '../../../../checker/search/trace/trace.ts';
 
 const act = (process: string, sentAt?: number): TraceStep => ({

@@ -1,6 +1,6 @@
 import { expect, test } from 'vitest';
+import { messageLifetimes } from '../../../../../checker/output/display/message-lifetimes.ts';
 import { traceToShiViz } from '../../../../../checker/output/render/formats/shiviz.ts';
-import { messageLifetimes } from '../../../../../checker/search/trace/message-lifetimes.ts';
 import { committed, golden } from './committed.ts';
 
 const everyEnvironment = golden('every-environment');

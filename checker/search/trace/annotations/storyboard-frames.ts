@@ -1,19 +1,19 @@
 /** Builds the frames of a spec's own storyboard, which summarises a long trace by the state of each process after the spec's milestones. */
 
-import { mapValues } from '../../language/collections.ts';
-import type { ModelInstance } from '../../language/model/instance.ts';
-import type { World } from '../../language/model/subject.ts';
-import type { Predicate } from '../../language/property/property.ts';
-import type { Configuration } from '../../language/spec/configuration.ts';
+import { mapValues } from '../../../language/collections.ts';
+import type { ModelInstance } from '../../../language/model/instance.ts';
+import type { World } from '../../../language/model/subject.ts';
+import type { Predicate } from '../../../language/property/property.ts';
+import type { Configuration } from '../../../language/spec/configuration.ts';
 import {
   type Storyboard,
   type StoryboardPart,
   toStoryboardParts,
-} from '../../language/spec/storyboard.ts';
-import { casesOf, type PredicateInput } from '../semantics/evaluate-predicate.ts';
-import { type ModelExecution, statesOf } from './execution.ts';
+} from '../../../language/spec/storyboard.ts';
+import { casesOf, type PredicateInput } from '../../semantics/evaluate-predicate.ts';
+import { type ModelExecution, statesOf } from '../execution.ts';
+import type { StoryboardFrame } from '../trace.ts';
 import { isLong, selectKeySteps } from './key-steps.ts';
-import type { StoryboardFrame } from './trace.ts';
 
 /**
  * The storyboard of an execution; empty if it is short, and undefined if its spec has none.

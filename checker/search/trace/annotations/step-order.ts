@@ -1,8 +1,8 @@
 /** Reorders the independent steps of a counterexample so that it is easier to read. */
 
-import { groupBy, minBy, range } from '../../language/collections.ts';
-import { checkDeadline } from '../limits/deadline.ts';
-import type { TraceStep } from './trace.ts';
+import { groupBy, minBy, range } from '../../../language/collections.ts';
+import { checkDeadline } from '../../limits/deadline.ts';
+import type { TraceStep } from '../trace.ts';
 
 /** If the optimisation needs more prefixes than this, the steps keep their order. */
 const MAX_PREFIXES = 20_000;

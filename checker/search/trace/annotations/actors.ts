@@ -1,18 +1,18 @@
 /** Infers the actors of a state-machine model, such as its threads, so that its traces can be drawn with lanes like those of a protocol. */
 
-import { filterEntries } from '../../language/collections.ts';
-import type { Json } from '../../language/values/canonical.ts';
-import { typeOf } from '../../language/values/describe-changes.ts';
-import { formatJson } from '../../language/values/format.ts';
+import { filterEntries } from '../../../language/collections.ts';
+import type { Json } from '../../../language/values/canonical.ts';
+import { typeOf } from '../../../language/values/describe-changes.ts';
+import { formatJson } from '../../../language/values/format.ts';
 import {
   decodeJson,
   isHiddenField,
   isJsonObject,
   type JsonObject,
-} from '../../language/values/json.ts';
-import { compareNaturally } from '../../language/values/sort-by-key.ts';
-import type { StateJson, Transition } from '../semantics/transition.ts';
-import type { Trace } from './trace.ts';
+} from '../../../language/values/json.ts';
+import { compareNaturally } from '../../../language/values/sort-by-key.ts';
+import type { StateJson, Transition } from '../../semantics/transition.ts';
+import type { Trace } from '../trace.ts';
 
 /** With more actors than this, no lanes are drawn, because they are probably data, such as the cells of a board. */
 const MAX_LANES = 8;

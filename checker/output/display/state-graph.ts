@@ -2,9 +2,9 @@ import { getOrCreate } from '../../language/collections.ts';
 import { UsageError } from '../../language/errors.ts';
 import type { Configuration } from '../../language/spec/configuration.ts';
 import { redact } from '../../language/values/secrets.ts';
-import { exceededBound, transitionSystemOf } from '../semantics/configured-system.ts';
-import type { StateJson, Transition } from '../semantics/transition.ts';
-import type { ModelState } from '../semantics/transition-system.ts';
+import { exceededBound, transitionSystemOf } from '../../search/semantics/configured-system.ts';
+import type { StateJson, Transition } from '../../search/semantics/transition.ts';
+import type { ModelState } from '../../search/semantics/transition-system.ts';
 
 /** The complete state graph of a small model, for drawing with Graphviz. States within the bounds are numbered in breadth-first order. */
 export interface StateGraph {

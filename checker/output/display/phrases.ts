@@ -1,7 +1,6 @@
 /** The phrases about a trace that the text report and the diagrams share: its length, its cycle, its fairness and its messages. */
 
 import { truncate } from '../../language/values/abbreviate.ts';
-import { describeChanges } from '../../language/values/describe-changes.ts';
 import { formatJson, joinNames } from '../../language/values/format.ts';
 import {
   type DecodedJson,
@@ -9,13 +8,10 @@ import {
   isHiddenField,
   type Json,
 } from '../../language/values/json.ts';
-import type { MessageJson, Transition } from '../semantics/transition.ts';
-import { formatMessage } from '../semantics/transition-text.ts';
-import { decodeProcess } from './process-json.ts';
-import { isCapped, type OverrideJson, type Trace, type TraceStep } from './trace.ts';
-
-/** A reason without the chart that may follow it after an empty line. */
-export const reasonSummary = (reason: string): string => reason.split('\n\n', 1)[0] ?? '';
+import type { MessageJson } from '../../search/semantics/transition.ts';
+import { formatMessage } from '../../search/semantics/transition-text.ts';
+import { decodeProcess } from '../../search/trace/process-json.ts';
+import { isCapped, reasonSummary, type Trace, type TraceStep } from '../../search/trace/trace.ts';
 
 /** The tokens of a trace's reason, which may name processes, fields and values. */
 export const reasonTokens = ({ property }: Trace): ReadonlySet<string> =>
@@ -89,24 +85,6 @@ export const brokenRules = ({
   (transition.kind === 'crash' ? (interrupted?.overruled ?? []) : overruled).map(({ rule }) =>
     rule.replace(/\(.*/s, ''),
   );
-
-/**
- * Describes a rule's original result (`answer`) and the variant's (`instead`): `mayCommit returns true instead of false`, or for a crash
- * `votedFor server-1 is lost, but should be durable`.
- */
-export function describeOverride(
-  { rule, answer: original, instead: replacement }: OverrideJson,
-  { kind }: Pick<Transition, 'kind'>,
-): string {
-  const [old, now] = [original, replacement].map(formatJson);
-  const isLong = Math.max(old!.length, now!.length) > MAX_RESULT_LENGTH;
-  if (kind === 'crash') return `${rule}${isLong ? '' : ` (${old})`} is lost, but should be durable`;
-  return isLong
-    ? `${rule} returns a different value: ${describeChanges(original, replacement).join(', ')}`
-    : `${rule} returns ${now} instead of ${old}`;
-}
-
-const MAX_RESULT_LENGTH = 30;
 
 /** The fields of a message besides its kind, with only the beginning of long ones. */
 export const briefFields = ({ kind: _, ...fields }: MessageJson): string =>

@@ -1,10 +1,10 @@
 /** Records what an action of a state-machine model learns from the state, in a form that can be read again from a later state. */
 
 import { getIn, isImmutable, isIndexed, isRecord, List } from 'immutable';
-import { canonicalJson } from '../../language/values/canonical.ts';
-import { isPlain } from '../../language/values/canonical-key.ts';
-import { keyedAccess } from '../../language/values/keyed-methods.ts';
-import type { ModelState } from '../semantics/transition-system.ts';
+import { canonicalJson } from '../../../language/values/canonical.ts';
+import { isPlain } from '../../../language/values/canonical-key.ts';
+import { keyedAccess } from '../../../language/values/keyed-methods.ts';
+import type { ModelState } from '../../semantics/transition-system.ts';
 
 /** One read of an action, such as an entry, its presence, or the size of a collection. */
 export interface Read {

@@ -3,9 +3,9 @@
 import { areEqualJson, type Json, stringifyJson } from '../../language/values/canonical.ts';
 import { isJsonObject, isList } from '../../language/values/json.ts';
 import { uniqueBy } from '../../language/values/sort-by-key.ts';
-import { attemptedStep, type MessageJson } from '../semantics/transition.ts';
-import { laneOf } from '../semantics/transition-text.ts';
-import type { LostMessage, Trace, TraceStep } from './trace.ts';
+import { attemptedStep, type MessageJson } from '../../search/semantics/transition.ts';
+import { laneOf } from '../../search/semantics/transition-text.ts';
+import type { LostMessage, Trace, TraceStep } from '../../search/trace/trace.ts';
 
 /** The lifetime of one message, from its sending to its removal from the network. */
 export interface MessageLifetime {

@@ -1,32 +1,12 @@
 /** Explains the torn writes of a trace: what each one left undone, and which `writeOrder` to check next. */
 
-import { type FieldOrder, fieldOf, type PartialWrite } from '../../../language/model/disk.ts';
-import type { WriteOrder } from '../../../language/spec/faults.ts';
-import { canonicalJson } from '../../../language/values/canonical.ts';
-import { describeChanges } from '../../../language/values/describe-changes.ts';
-import { joinNames } from '../../../language/values/format.ts';
-import { attemptedStep } from '../../semantics/transition.ts';
-import type { Successor } from '../../semantics/transition-system.ts';
-import { describeOverride } from '../phrases.ts';
-import { type Interruption, isNeedless, type Trace, type TraceStep } from '../trace.ts';
-import { overrideJsons } from './overrides.ts';
-
-/** Undefined unless the step is a torn write. */
-export function interruptionOf({ transition, interrupted }: Successor): Interruption | undefined {
-  if (!('during' in transition) || interrupted?.step === undefined) return undefined;
-  const { step, sent = [], overriddenCalls } = interrupted;
-  const jsonOf = (local: unknown, field: string) => canonicalJson(fieldOf(local, field) ?? null);
-  return {
-    role: step.role,
-    writes: [...transition.written, ...transition.unwritten].map((field) => ({
-      field,
-      before: jsonOf(step.before, field),
-      after: jsonOf(step.after, field),
-    })),
-    unsent: [...new Set(sent.map(({ message }) => message.kind))],
-    ...(overriddenCalls && { overruled: overrideJsons(overriddenCalls) }),
-  };
-}
+import type { FieldOrder, PartialWrite } from '../../language/model/disk.ts';
+import type { WriteOrder } from '../../language/spec/faults.ts';
+import { describeChanges } from '../../language/values/describe-changes.ts';
+import { joinNames } from '../../language/values/format.ts';
+import { attemptedStep } from '../../search/semantics/transition.ts';
+import { describeOverride } from '../../search/trace/causes/overrides.ts';
+import { isNeedless, type Trace, type TraceStep } from '../../search/trace/trace.ts';
 
 /** The changes that a torn write has stored, or those that it has not: `term 1 → 2`. */
 export const describeWrites = (

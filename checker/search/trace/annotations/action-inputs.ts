@@ -1,19 +1,19 @@
 /** Finds the parts of the state that a step of a state-machine model reads, by running its action again on proxies. */
 
-import { ignoringErrors } from '../../language/errors.ts';
-import { toAlternatives } from '../../language/model/effects.ts';
-import type { ModelInstance, SystemInstance } from '../../language/model/instance.ts';
-import { areEqualJson, canonicalJson } from '../../language/values/canonical.ts';
-import { uniqueBy } from '../../language/values/sort-by-key.ts';
-import { checkDeadline } from '../limits/deadline.ts';
-import { transitionOf } from '../semantics/state-machine.ts';
-import type { Transition } from '../semantics/transition.ts';
-import type { ModelState } from '../semantics/transition-system.ts';
-import { transitionKey } from '../semantics/transition-text.ts';
+import { ignoringErrors } from '../../../language/errors.ts';
+import { toAlternatives } from '../../../language/model/effects.ts';
+import type { ModelInstance, SystemInstance } from '../../../language/model/instance.ts';
+import { areEqualJson, canonicalJson } from '../../../language/values/canonical.ts';
+import { uniqueBy } from '../../../language/values/sort-by-key.ts';
+import { checkDeadline } from '../../limits/deadline.ts';
+import { transitionOf } from '../../semantics/state-machine.ts';
+import type { Transition } from '../../semantics/transition.ts';
+import type { ModelState } from '../../semantics/transition-system.ts';
+import { transitionKey } from '../../semantics/transition-text.ts';
+import { type ModelExecution, statesOf } from '../execution.ts';
+import type { StatePath, TraceStep } from '../trace.ts';
 import { actorName } from './actors.ts';
-import { type ModelExecution, statesOf } from './execution.ts';
 import { type Read, ReadRecorder } from './read-recorder.ts';
-import type { StatePath, TraceStep } from './trace.ts';
 
 /** Longer traces show no reads, because relating them to the writes takes quadratic time. */
 const MAX_STEPS = 1000;
