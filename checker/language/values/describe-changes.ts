@@ -22,13 +22,35 @@ export function describeChanges(before: Json, after: Json, path = ''): readonly 
   return diff(old, current, path);
 }
 
-function diff(before: Json, after: Json, path: string): readonly string[] {
-  if (stringifyJson(before) === stringifyJson(after)) return [];
+/** The lines that describe the change of one field. */
+export interface FieldChange {
+  /** Empty if the values are not both records. */
+  readonly field: string;
+  readonly lines: readonly string[];
+}
+
+/** The lines of `describeChanges`, by top-level field. */
+export function changesByField(before: Json, after: Json): readonly FieldChange[] {
+  if (areEqualJson(before, after)) return [];
+  const [from = before, to = after] = withDistinctClasses([before, after]);
+  const [old, current] = decodeBoth(from, to);
+  return old.kind === 'record' && current.kind === 'record'
+    ? diffRecords(old.fields, current.fields, '')
+    : [{ field: '', lines: diff(from, to, '') }];
+}
+
+/** The class of a record counts as a field if it changes. */
+function decodeBoth(before: Json, after: Json) {
   const decode = (json: Json) =>
     decodeJson(classOf(before) === classOf(after) ? json : withClassField(json));
-  const [old, current] = [decode(before), decode(after)];
+  return [decode(before), decode(after)] as const;
+}
+
+function diff(before: Json, after: Json, path: string): readonly string[] {
+  if (stringifyJson(before) === stringifyJson(after)) return [];
+  const [old, current] = decodeBoth(before, after);
   if (old.kind === 'record' && current.kind === 'record')
-    return diffRecords(old.fields, current.fields, path);
+    return diffRecords(old.fields, current.fields, path).flatMap(({ lines }) => lines);
   if (old.kind !== 'scalar' && typeOf(before) !== typeOf(after) && areEqualJson(old, current))
     return [joinWithSpaces(path, typeOf(before), '→', typeOf(after))];
   if (old.kind === current.kind && membersOf(after)?.length === 0 && path !== '')
@@ -76,21 +98,26 @@ function isReordered(before: Json, after: Json): boolean {
   return !areEqualJson(kept, current.slice(0, kept.length));
 }
 
-function diffRecords(before: JsonObject, after: JsonObject, path: string): readonly string[] {
-  const names = Object.keys({ ...before, ...after });
-  return names.flatMap((name) => {
-    const [old, current] = [ownValue(before, name), ownValue(after, name)];
-    const childPath = fieldPath(path, name);
-    const value = current ?? old ?? null;
-    // `count + 7` would read like an increment, so only a record, such as a row, or an empty value is added or removed.
-    const isItem =
-      ['none', 'undefined'].includes(formatJson(value)) || decodeJson(value).kind === 'record';
-    if (isItem && (old === undefined) !== (current === undefined))
-      return formatItems(childPath, old === undefined ? '+' : '−', [formatJson(value)]);
-    return old !== undefined && current === undefined
-      ? `${childPath} ${formatJson(old)} → absent`
-      : diff(old ?? null, current ?? null, childPath);
-  });
+const diffRecords = (before: JsonObject, after: JsonObject, path: string): readonly FieldChange[] =>
+  Object.keys({ ...before, ...after }).map((field) => ({
+    field,
+    lines: diffField(ownValue(before, field), ownValue(after, field), fieldPath(path, field)),
+  }));
+
+function diffField(
+  old: Json | undefined,
+  current: Json | undefined,
+  path: string,
+): readonly string[] {
+  const value = current ?? old ?? null;
+  // `count + 7` would read like an increment, so only a record, such as a row, or an empty value is added or removed.
+  const isItem =
+    ['none', 'undefined'].includes(formatJson(value)) || decodeJson(value).kind === 'record';
+  if (isItem && (old === undefined) !== (current === undefined))
+    return formatItems(path, old === undefined ? '+' : '−', [formatJson(value)]);
+  return old !== undefined && current === undefined
+    ? [`${path} ${formatJson(old)} → absent`]
+    : diff(old ?? null, current ?? null, path);
 }
 
 type Entries = readonly (readonly [Json, Json])[];

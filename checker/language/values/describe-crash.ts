@@ -3,9 +3,9 @@
  * empty, an arrow to it would read like a decision of the process: `role follower → leader`.
  */
 
-import { filterEntries } from '../collections.ts';
+import { ownValue } from '../collections.ts';
 import { areEqualJson, type Json } from './canonical.ts';
-import { describeChanges } from './describe-changes.ts';
+import type { FieldChange } from './describe-changes.ts';
 import { formatJson } from './format.ts';
 import { decodeJson } from './json.ts';
 
@@ -15,8 +15,6 @@ export interface Reset {
   readonly field: string;
   /** `resets role to its initial value (leader)` */
   readonly text: string;
-  /** The lines of `describeChanges` that the text replaces. */
-  readonly replaces: readonly string[];
 }
 
 /** A longer initial value is left out. */
@@ -27,31 +25,26 @@ export function resetsOf(before: Json, after: Json, written?: readonly string[])
   const [old, now] = [decodeJson(before), decodeJson(after)];
   if (old.kind !== 'record' || now.kind !== 'record')
     // Only a durable value can be torn.
-    return written || isEmpty(after) || areEqualJson(before, after)
-      ? []
-      : [resetOf('', after, describeChanges(before, after))];
+    return written || isEmpty(after) || areEqualJson(before, after) ? [] : [resetOf('', after)];
   return Object.entries(now.fields).flatMap(([field, value]) => {
-    const isField = ([name]: readonly [string, Json]) => name === field;
-    const changes = describeChanges(filterEntries(old.fields, isField), { [field]: value });
-    const isReset = changes.length > 0 && !isEmpty(value) && !written?.includes(field);
-    return isReset ? resetOf(field, value, changes) : [];
+    const isChanged = !areEqualJson(ownValue(old.fields, field) ?? null, value);
+    return isChanged && !isEmpty(value) && !written?.includes(field) ? resetOf(field, value) : [];
   });
 }
 
-/** Replaces the changes of the fields that are reset. */
+/** The lines of some changes, in which a field that is reset has the text of its reset. */
 export const withResets = (
-  changes: readonly string[],
+  changes: readonly FieldChange[],
   resets: readonly Reset[],
-): readonly string[] => [
-  ...new Set(
-    changes.map((line) => resets.find(({ replaces }) => replaces.includes(line))?.text ?? line),
-  ),
-];
+): readonly string[] =>
+  changes.flatMap(
+    ({ field, lines }) => resets.find((reset) => reset.field === field)?.text ?? lines,
+  );
 
-function resetOf(field: string, value: Json, replaces: readonly string[]): Reset {
+function resetOf(field: string, value: Json): Reset {
   const initial = formatJson(value);
   const suffix = initial.length > MAX_VALUE_LENGTH ? '' : ` (${initial})`;
-  return { field, text: `resets ${field || 'the state'} to its initial value${suffix}`, replaces };
+  return { field, text: `resets ${field || 'the state'} to its initial value${suffix}` };
 }
 
 /** Whether a value consists only of nothing, zero, false, empty strings and empty sets. */

@@ -16,7 +16,7 @@ import type {
   Verdict,
 } from '../../language/property/property.ts';
 import { canonicalJson } from '../../language/values/canonical.ts';
-import { describeChanges } from '../../language/values/describe-changes.ts';
+import { changesByField } from '../../language/values/describe-changes.ts';
 import { resetsOf, withResets } from '../../language/values/describe-crash.ts';
 import { checkInitialRefinement, checkStepRefinement } from './abstract-step.ts';
 import { describeWaiting } from './deadlock-reason.ts';
@@ -259,7 +259,7 @@ function caseOfStep(
     get detail() {
       const [old, now] = [canonicalJson(before), canonicalJson(after)];
       const resets = kind === 'crash' ? resetsOf(old, now, written) : [];
-      return `${this.markedLabel}: ${withResets(describeChanges(old, now), resets).join(', ')}`;
+      return `${this.markedLabel}: ${withResets(changesByField(old, now), resets).join(', ')}`;
     },
     verdict: holds(before, after, { self, kind }),
   };
