@@ -7,9 +7,9 @@ export type {
   AsyncBounds,
   DelayBudget,
   FaultParameters,
-  LateStartBudget,
   LiveView,
   ParametersAndBounds,
+  TimingBudgets,
   View,
 } from './async/definition.ts';
 export type { FakePrisma } from './async/snapshot/built-in/prisma/prisma.ts';

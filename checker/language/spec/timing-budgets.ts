@@ -4,21 +4,26 @@ import { integer, type Parameter } from '../model/parameters.ts';
 import type { FaultNames } from './faults.ts';
 
 export const LATE_START = 'lateStart';
+export const SLOW_CALL = 'slowCall';
 
-export const TIMING_BUDGETS = [LATE_START] as const;
+export const TIMING_BUDGETS = [LATE_START, SLOW_CALL] as const;
 export type TimingBudget = (typeof TIMING_BUDGETS)[number];
 
-export const DEFAULT_TIMING_BUDGET = 0;
+export const isTimingBudget = (name: string): name is TimingBudget =>
+  TIMING_BUDGETS.some((budget) => budget === name);
 
-/** The budgets as parameters, with the defaults that these faults give them. */
-export const timingParameters = (
-  faults: Partial<Record<TimingBudget, number>> = {},
-  shadowedFaults: readonly string[] = [],
-): readonly (readonly [string, Parameter])[] =>
-  timingBudgetsOf({ shadowedFaults }).map((name) => [
+/** The budgets as parameters. Each is 1 unless the spec says otherwise, or has `serializable`, in whose serial executions no time passes. */
+export function timingParameters(
+  faults: Partial<Record<TimingBudget, number>> | undefined,
+  properties: readonly object[],
+  shadowedFaults: readonly string[],
+): readonly (readonly [string, Parameter])[] {
+  const usual = properties.some((property) => 'serial' in property && property.serial) ? 0 : 1;
+  return timingBudgetsOf({ shadowedFaults }).map((name) => [
     name,
-    integer(faults[name] ?? DEFAULT_TIMING_BUDGET, { from: 0, to: 9 }),
+    integer(faults?.[name] ?? usual, { from: 0, to: 9 }),
   ]);
+}
 
 interface SpecLike extends FaultNames {
   readonly model: { readonly faults?: readonly string[] };

@@ -9,6 +9,7 @@ const ADJACENT_DUPLICATES = ['adjacent duplicate', 'adjacent duplicates'] as con
 const ASYNC_NOUNS = [
   ['delay', 'late response'],
   ['lateStart', 'late start'],
+  ['slowCall', 'slow call'],
 ] as const;
 
 const SHORT_NOUNS: { readonly [Fault in ProtocolFault]?: readonly [string, string] } = {

@@ -9,6 +9,7 @@ import type { Trace } from '../../search/trace/trace.ts';
 import { downAtEnd } from '../display/phrases.ts';
 import { pluralise } from '../text/numbers.ts';
 import { type CheckReport, expectationOf, failureToShow } from './outcome.ts';
+import { timingAdvice } from './timing-advice.ts';
 
 /** A variant that fails as expected needs no advice, since its budgets are deliberate. */
 export function budgetAdvice(report: CheckReport): readonly string[] {
@@ -17,7 +18,8 @@ export function budgetAdvice(report: CheckReport): readonly string[] {
     const trace = property.status === 'violated' && report.traceOf(property);
     if (!trace) return [];
     const isShownLoop = property === failureToShow(report) && property.path?.loop !== undefined;
-    return [...uncountedFaults(trace), ...(isShownLoop ? missingRestarts(trace) : [])];
+    const timing = property === failureToShow(report) ? timingAdvice(trace) : [];
+    return [...uncountedFaults(trace), ...(isShownLoop ? missingRestarts(trace) : []), ...timing];
   });
 }
 

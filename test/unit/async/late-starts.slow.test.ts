@@ -51,7 +51,7 @@ const specsWith =
       invariant(NO_BUG, (state) => !(state as { store: Store }).store.values['bug']),
     ];
     // The two models have different types.
-    return spec(model as never, { about, properties, ...fields } as never);
+    return spec(model as never, { about, properties, faults: { slowCall: 0 }, ...fields } as never);
   };
 
 const verdictsOf = (one: Spec, budgets: readonly number[], set = {}) =>
@@ -186,38 +186,39 @@ describe.each(EXECUTORS)('the executions, with %s', (_, isLive) => {
 describe.each(EXECUTORS)('the setting, with %s', (_, isLive) => {
   const specOf = specsWith(isLive);
 
-  test('a pass without it lists it', async () => {
+  test('it is 1 by default, and a pass without it lists it', async () => {
     const plain = specOf({ ann: oncePerDay, bob: oncePerDay });
-    const { text } = await checkCommand(plain);
-    expect(text).toMatch(/Not checked: [^.]*; late starts \(--set lateStart=1\)/);
-    const json = JSON.parse((await checkCommand(plain, '--format', 'json')).out);
+    expect((await check(plain)).verdict).toBe('VIOLATED');
+    const { text } = await checkCommand(plain, '--set=lateStart=0');
+    expect(text).toMatch(/Not checked: [^.]*, late starts/);
+    const json = JSON.parse(
+      (await checkCommand(plain, '--set=lateStart=0', '--format', 'json')).out,
+    );
     expect(json.untriedFaults).toContain('lateStart');
     expect(json.parameters).toHaveProperty('lateStart', 0);
   });
 
   test('faults, a scope and a variant can set it', async () => {
-    const [tasks, late] = [ticking(1), { lateStart: 1 }];
+    const [tasks, early, late] = [ticking(1), { lateStart: 0 }, { lateStart: 1 }];
+    expect((await check(specOf(tasks, { faults: early }))).verdict).toBe('HOLDS');
     expect((await check(specOf(tasks, { faults: late }))).verdict).toBe('VIOLATED');
-    expect((await check(specOf(tasks, { scopes: { early: {}, late } }))).verdict).toBe('VIOLATED');
+    expect(
+      (await check(specOf(tasks, { faults: early, scopes: { early: {}, late } }))).verdict,
+    ).toBe('VIOLATED');
     const variants = { later: { set: late, violates: NO_BUG } };
-    const { text } = await checkCommand(specOf(tasks, { variants }), '--variant', 'later');
-    expect(text).toContain('This variant sets lateStart to 1 instead of 0.');
-  });
-
-  test('a scope with it removes the warning of another scope', async () => {
-    const subjects = async (fields = {}) =>
-      (await check(specOf(ticking(99), fields))).diagnostics.map(({ subject }) => subject);
-    expect(await subjects()).toContain('late starts');
-    expect(await subjects({ scopes: { early: {}, late: { lateStart: 1 } } })).not.toContain(
-      'late starts',
+    const { text } = await checkCommand(
+      specOf(tasks, { faults: early, variants }),
+      '--variant',
+      'later',
     );
+    expect(text).toContain('This variant sets lateStart to 1 instead of 0.');
   });
 
   test('its trace replays, and --all reports its removal as a weaker guarantee', async () => {
     const variants = { later: { set: { lateStart: 2 }, violates: NO_BUG } };
-    const set = (lateStart?: number) => ({
+    const set = (lateStart = 0) => ({
       variants,
-      scopes: { only: { preemptions: 9, ...(lateStart && { lateStart }) } },
+      scopes: { only: { preemptions: 9, lateStart } },
     });
     const before = [specOf(ticking(6), set(1))];
     const { files } = await run(['check', '--all', '--update'], before);

@@ -58,8 +58,9 @@ export class Replayer {
   }
 
   replay(log: EventLog): ProcessSnapshot {
-    const { events, life: incarnation = 0, began: startTime = 0 } = log;
-    const key = `${incarnation} ${startTime} ${canonicalKey(events)}`;
+    const { events, life: incarnation = 0, began: startTime = 0, extreme } = log;
+    const draw = extreme ? `${extreme.events} ${extreme.index} ${extreme.end}` : '';
+    const key = `${incarnation} ${startTime} ${draw} ${canonicalKey(events)}`;
     return this.#snapshots.get(key) ?? this.#snapshots.set(key, this.#compute(log));
   }
 

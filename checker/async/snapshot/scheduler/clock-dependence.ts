@@ -1,6 +1,8 @@
 /** Detects tasks whose behaviour depends on how long requests take, for the warning `clock-stands-still`. */
 
 import { ModelError } from '../../../language/errors.ts';
+import { TIMING_BUDGETS } from '../../../language/spec/timing-budgets.ts';
+import { HIDDEN_FIELD } from '../../../language/values/json.ts';
 import { ORDINARY_LATENCY } from '../../tasks/time.ts';
 import { formatValue } from '../../tasks/values/format-value.ts';
 import type { CallOutcome, ProcessSnapshot } from '../replay/event-log.ts';
@@ -14,13 +16,19 @@ import { type ActiveProcess, effectOf } from './ready-events.ts';
  */
 export function dependsOnDelay(process: Process, active: ActiveProcess): boolean {
   try {
-    return changesEffects(process, active) || changesControlFlow(process, active);
+    // A wait may end just before any deadline.
+    return (
+      (changesEffects(process, active) || changesControlFlow(process, active)) && !hasWaited(active)
+    );
   } catch (error) {
     // The later process does something that Holds rejects, or no longer fits its log.
     if (error instanceof ModelError) return true;
     throw error;
   }
 }
+
+const hasWaited = ({ state }: ActiveProcess): boolean =>
+  TIMING_BUDGETS.some((budget) => state[HIDDEN_FIELD][budget]);
 
 const delayed = (active: ActiveProcess): ActiveProcess => ({
   ...active,
@@ -57,6 +65,8 @@ function changesEffects(process: Process, active: ActiveProcess): boolean {
 function changesControlFlow(process: Process, active: ActiveProcess): boolean {
   if (!process.readsClock) return false;
   return [...withoutPreemption(active)].some(({ event }) => {
+    // When a request begins is a matter of the budget `lateStart`.
+    if (typeof event[0] === 'string') return false;
     const { snapshot } = process.after(active, event);
     if (!snapshot.hasReadDate || !snapshot.hasReadClock) return false;
     const later = process.after(delayed(active), event).snapshot;

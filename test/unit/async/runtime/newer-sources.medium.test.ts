@@ -51,7 +51,7 @@ const WITH_VIRTUAL_SOURCES = `
   class Fake { async ask() { return isRight(3); } }
   const tasks = { ann: async ({ fake }) => { await sleep(3 * 3_600_000); return isRight(3) && (await fake.ask()); } };
   const inTask = (name, world) =>
-    spec(inEveryOrder({ name, world, tasks }), { about: name, properties: [invariant('p', ({ ann }) => ann.at === 'running' || ann.result)] });
+    spec(inEveryOrder({ name, world, tasks }), { about: name, faults: { lateStart: 0 }, properties: [invariant('p', ({ ann }) => ann.at === 'running' || ann.result)] });
   export const snapshots = inTask('snapshots', { fake: new Fake() });
   export const live = inTask('live', () => ({ fake: new Fake() }));
   const { mutableRole, protocol } = vocabulary();
@@ -160,9 +160,8 @@ describe.skipIf(CLOCKS.length === 0)('Temporal.Now', () => {
     expect(verdicts).toEqual({
       snapshots: 'violated',
       live: 'violated',
-      // One task has a timer before the other begins.
-      'in-live': 'holds, clock-stands-still',
-      'in-end': 'holds, clock-stands-still',
+      'in-live': 'holds',
+      'in-end': 'holds',
     });
     expect(rejections).toEqual(['in-snapshots: property "p" uses Temporal.Now.instant']);
   });

@@ -11,6 +11,7 @@ test.each([BOUNDS, { interruptions: 2, answers: 50 }])(
       ...FAULTS,
       ...BOUNDS,
       lateStart: 0,
+      slowCall: 0,
     });
   },
 );

@@ -172,7 +172,7 @@ test('async code has its own faults', async () => {
   const tasks = inEveryOrder({ name: 'idle', world: {}, tasks: { ann: async () => {} } });
   const subject = spec(tasks, { about: 'does nothing', faults: reboot, properties: [] });
   expect(await followAdvice([subject], 'idle')).toEqual([
-    'loss, duplication, pause; late starts (--set lateStart=1)',
+    'loss, duplication, pause',
     'idle --set loss=1',
     0,
   ]);
