@@ -18,13 +18,16 @@ const FROZEN = 'test/compatibility/manual-1.10';
 type Verdicts = Readonly<Record<string, string>>;
 
 /** The verdicts that differ from those of 1.10. "Upgrading" must name the cause of each. */
-const CHANGED: Verdicts = {};
+const CHANGED: Verdicts = {
+  // `lateStart` is 1, so the second edit may come after the first has been saved.
+  debounce: 'VIOLATED',
+};
 
 /** The same for async code that is checked with `EARLIER_TIMING`. */
 const CHANGED_WITH_EARLIER_TIMING: Verdicts = {};
 
 /** The settings under which async code has the timing that was the default in 1.10. */
-const EARLIER_TIMING = { lateStart: 0 };
+const EARLIER_TIMING = { lateStart: 0, slowCall: 0 };
 
 /** The verdicts of 1.10 for the modules in bugs/, which `--all` does not load. */
 const BUGS: Verdicts = {
@@ -131,8 +134,13 @@ test('the project is well typed with the settings of init', { tags: ['full'] }, 
     typeRoots: [resolve('node_modules/@types')],
   };
   const include = ['.', resolve('checker/**/*.d.ts')];
+  // The explorer's page declares the globals of a browser.
+  const exclude = ['node_modules', resolve('checker/output/explorer/page')];
   const config = join(project, 'tsconfig.types.json');
-  writeFileSync(config, JSON.stringify({ extends: './tsconfig.json', compilerOptions, include }));
+  writeFileSync(
+    config,
+    JSON.stringify({ extends: './tsconfig.json', compilerOptions, include, exclude }),
+  );
   const { signal, stdout, stderr } = spawnSync(
     'node_modules/.bin/tsc',
     ['-p', config, '--singleThreaded'],

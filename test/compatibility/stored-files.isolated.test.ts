@@ -15,7 +15,7 @@ const needsServer = (set: string) => existsSync(`${set}/schema.sql`);
 const read = (path: string) => readFileSync(path, 'utf8');
 
 /** The settings that async code has gained, with the values that a file without them stands for. */
-const ADDED_SETTINGS = { lateStart: 0 };
+const ADDED_SETTINGS = { lateStart: 0, slowCall: 0 };
 
 interface Search {
   readonly parameters?: Readonly<Record<string, unknown>>;
@@ -68,7 +68,9 @@ describe.each(sets.filter((set) => !needsServer(set)))('%s', (set) => {
   });
 });
 
-test('--from continues a holds-trace/1 of async code, including its invisible steps', async () => {
+test('--from continues a holds-trace/1 of async code, including its invisible steps', {
+  tags: ['full'],
+}, async () => {
   const set = `${STORED}/async-trace-1`;
   const saved = JSON.parse(read(`${set}/counterexamples/seats/claims-late.json`));
   const begun = JSON.stringify({ ...saved, steps: saved.steps.slice(0, -1) });
