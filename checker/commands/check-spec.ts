@@ -1,7 +1,7 @@
 // The check of a whole spec, which the command line and the library share.
 
 import { sumOf } from '../language/collections.ts';
-import type { Configuration } from '../language/spec/configuration.ts';
+import { type Configuration, configureScopes } from '../language/spec/configuration.ts';
 import type { CheckReport } from '../output/report/outcome.ts';
 import { checkConfiguration } from '../search/check.ts';
 import { isRequested } from '../search/engine/purposes.ts';
@@ -14,6 +14,7 @@ import {
 import { searchFor } from '../search/engine/search-for.ts';
 import type { SearchRunner } from '../search/engine/search-runner.ts';
 import { Deadline } from '../search/limits/deadline.ts';
+import { runAttributed } from '../search/limits/running-call.ts';
 import { limitsAfter } from '../search/limits/stopwatch.ts';
 import { violates } from '../search/results/combined-result.ts';
 import { combineScopeResults } from '../search/results/scope-results.ts';
@@ -34,6 +35,10 @@ interface SpecCheckOptions extends Omit<SearchOptions, 'strategy' | 'seed'> {
     | (Pick<VariantSource, 'spec' | 'savedTraceOf'> & { readonly runSearch?: SearchRunner })
     | undefined;
 }
+
+/** Calls `configureScopes` so that the supervisor can name the model if its definition hangs. */
+export const buildScopes: typeof configureScopes = (spec, ...args) =>
+  runAttributed(`${spec.name}: the definition of the model`, () => configureScopes(spec, ...args));
 
 /** The state limit of such a search, unless the variant declares one. */
 const MAX_VARIANT_STATES = 1_000_000;

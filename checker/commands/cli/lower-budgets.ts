@@ -18,8 +18,9 @@ import { searchFor } from '../../search/engine/search-for.ts';
 import { limitsAfter, startStopwatch } from '../../search/limits/stopwatch.ts';
 import { isWitness } from '../../search/semantics/evaluate-predicate.ts';
 import { faultsIn } from '../../search/state-search/fewer-faults.ts';
+import { buildScopes } from '../check-spec.ts';
 import type { CheckRequest } from './request.ts';
-import { buildScopes, type CommandContext, interruptible } from './search-scopes.ts';
+import { type CommandContext, interruptible } from './search-scopes.ts';
 import type { SearchSession } from './search-variant.ts';
 
 /** Each search may visit as many states as the check has, within this range. All together may visit twice as many. */

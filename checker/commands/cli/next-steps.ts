@@ -7,8 +7,8 @@ import type { CheckReport } from '../../output/report/outcome.ts';
 import { searchesOf } from '../../output/report/scopes-section.ts';
 import { isNearlyDone } from '../../search/engine/nearly-done.ts';
 import { runInMacrotask } from '../../search/limits/macrotask.ts';
+import { buildScopes } from '../check-spec.ts';
 import type { CheckRequest } from './request.ts';
-import { buildScopes } from './search-scopes.ts';
 
 /** @param isOnlySpec whether the command checks no other spec */
 export async function nextStepsFor(

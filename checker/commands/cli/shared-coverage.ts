@@ -11,7 +11,7 @@ import {
   withHitsElsewhere,
 } from '../../search/diagnostics/coverage/elsewhere.ts';
 import { diagnose } from '../../search/diagnostics/diagnose.ts';
-import { buildScopes } from './search-scopes.ts';
+import { buildScopes } from '../check-spec.ts';
 
 export type SearchSpec = (spec: Spec, scopes: readonly Configuration[]) => Promise<CheckReport>;
 

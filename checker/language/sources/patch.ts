@@ -24,11 +24,14 @@ export const REPLACED = shared('holds.replaced', () => Symbol('replaced'));
 const ORIGINAL = Symbol.for('holds.original');
 
 /** Jest gives each test file its own global object and its own Holds, but all share the modules of Node.js. Each takes them over in turn. */
-const originalOf = <Value>(current: Value): Value =>
+export const originalOf = <Value>(current: Value): Value =>
   Object.hasOwn(Object(current), ORIGINAL) ? Reflect.get(Object(current), ORIGINAL) : current;
 
 export const isReplaced = (value: unknown): boolean =>
   typeof value === 'function' && REPLACED in value;
+
+/** For some installed functions, a test that may throw before they call the original. It reaches the modules that have saved them. */
+export const beforeRealCall = new WeakMap<object, () => void>();
 
 /** Creates the patching functions for one runtime. @param currentRuntime returns undefined unless Holds is running code */
 export function patcherFor<Runtime>(currentRuntime: () => Runtime | undefined) {
@@ -50,7 +53,9 @@ export function patcherFor<Runtime>(currentRuntime: () => Runtime | undefined) {
       const original = (...forwardedArgs: readonly unknown[]) =>
         typeof real === 'function' ? Reflect.apply(real, this, forwardedArgs) : undefined;
       const runtime = currentRuntime();
-      return runtime ? wrapper(runtime, { self: this, args, original }) : original(...args);
+      if (runtime) return wrapper(runtime, { self: this, args, original });
+      beforeRealCall.get(value)?.();
+      return original(...args);
     };
     // Some functions have properties, such as `realpath.native` and `util.promisify.custom`.
     const { prototype: _, ...properties } = Object.getOwnPropertyDescriptors(real ?? {});

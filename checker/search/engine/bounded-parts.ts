@@ -50,6 +50,13 @@ export function markBounded(
 /** The path by which a `ReadTracker` names the messages in flight. */
 const NETWORK = 'in flight';
 
+/** Whether a bound reads the messages in flight in one of some states. */
+export const readsMessages = (
+  measure: Measure,
+  system: TransitionSystem,
+  states: readonly ModelState[],
+): boolean => states.some((state) => readsOf(measure, system, state).includes(NETWORK));
+
 /** Turns `server-1.term` into `server.term`, because all processes of a role count as one part. */
 const withoutProcessNumber = (path: string): string => path.replace(/-\d+(?=\.|$)/, '');
 

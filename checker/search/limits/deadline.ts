@@ -2,11 +2,12 @@
 
 import { DynamicVariable } from '../../language/dynamic-variable.ts';
 import { DeadlinePassed } from '../../language/errors.ts';
+import { originalOf } from '../../language/sources/patch.ts';
 import { runInMacrotask } from './macrotask.ts';
 import { isInterrupted, noteControl } from './running-call.ts';
 
 /** Tests replace the global clock, and model functions are forbidden to read it. */
-const now = performance.now.bind(performance);
+const now = originalOf(performance.now).bind(performance);
 
 /** Why a deadline ended some work. */
 export type Cutoff = 'time' | 'interrupted';

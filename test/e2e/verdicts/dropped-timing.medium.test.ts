@@ -160,6 +160,7 @@ test('a skipped property holds if a timed scope with crashes and restarts decide
       invariant('few messages', ({ monitor }, { inFlight }) => inFlight.size <= 2 * monitor.size),
     ],
     scopes: { timed: crashes, any: { ...crashes, network: 'any' } },
+    accept: { 'timers-not-restarted': 'the monitor pings only once' },
   });
   const { code, text } = await checkCommand(checked);
   expect(text).toContain(`"few messages" was skipped in the scope 'any'.`);

@@ -11,12 +11,13 @@ import { checkCommand } from '../../../output/report/check-command.ts';
 import { expectationOf, failureToShow } from '../../../output/report/outcome.ts';
 import type { Regression } from '../../../output/report/regression.ts';
 import { violates } from '../../../search/results/combined-result.ts';
+import { buildScopes } from '../../check-spec.ts';
 import type { Files } from '../../io/files.ts';
 import { compareFiles, traceEquivalence } from '../../result-files/compare-files.ts';
 import { readCommittedTrace, traceFiles } from '../../result-files/counterexample-files.ts';
 import { withLimitForRevision } from '../../result-files/results-json.ts';
 import type { RegressionRequest } from '../request.ts';
-import { buildScopes, type CommandContext } from '../search-scopes.ts';
+import type { CommandContext } from '../search-scopes.ts';
 import { searchWithControl } from '../search-variant.ts';
 import type { SearchSpec } from '../shared-coverage.ts';
 

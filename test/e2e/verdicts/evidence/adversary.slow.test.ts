@@ -132,6 +132,9 @@ test.each([
         ),
       ],
     });
-    expect(await jsonOf(subject)).toMatchObject({ verdict: 'HOLDS', warnings });
+    expect(await jsonOf(subject)).toMatchObject({
+      verdict: warnings.length > 0 ? 'UNTESTED' : 'HOLDS',
+      warnings,
+    });
   },
 );

@@ -57,7 +57,7 @@ async function warningsOf(
     ],
   });
   const { verdict, warnings } = await jsonOf(subject);
-  expect(verdict).toBe('HOLDS');
+  expect(verdict).toBe(warnings.includes('recover-never-torn: db') ? 'UNTESTED' : 'HOLDS');
   return warnings;
 }
 

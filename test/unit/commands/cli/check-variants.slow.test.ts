@@ -48,7 +48,7 @@ const withTrace = async (subject: Spec, ...options: readonly string[]): Promise<
 };
 
 const CAUGHT = { code: 0, statuses: ['caught'], warnings: [] };
-const MISSED = { code: 0, statuses: ['missed'], warnings: ['variant-not-caught: bug'] };
+const MISSED = { code: 1, statuses: ['missed'], warnings: ['variant-not-caught: bug'] };
 const UNDECIDED = { code: 0, statuses: ['undecided'], warnings: [] };
 
 describe.each([
@@ -58,10 +58,9 @@ describe.each([
   ['x === x', sameSpec(false), sameSpec(true)],
   ['a lowered bound', cacheSpec('unordered'), cacheSpec('unordered', 1)],
 ])('%s', (_, correct, weakened) => {
-  test('gives a warning, which fails only --strict', async () => {
+  test('is UNTESTED', async () => {
     expect(await check(correct, ['--strict'])).toMatchObject(CAUGHT);
     expect(await check(weakened)).toMatchObject(MISSED);
-    expect(await check(weakened, ['--strict'])).toMatchObject({ ...MISSED, code: 1 });
   });
 
   test('is not excused by the trace of the correct spec', async () => {

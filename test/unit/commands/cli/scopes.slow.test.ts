@@ -17,7 +17,10 @@ import { ticketSpec } from './tickets.ts';
 const checked = (line: string, one = ticketSpec) => run(`check ${line}`.split(' '), [one]);
 
 test('a spec is searched in all its scopes but the deep one', async () => {
-  const { code, out } = await checked('tickets --details');
+  const { code, out } = await checked('tickets --details', {
+    ...ticketSpec,
+    accept: { 'variant-not-caught': 'no scope has both two buyers and a crash' },
+  });
   expect(code).toBe(0);
   expect(out).toContain('HOLDS  tickets');
   expect(out).toMatch(/one buyer and a crash +\d+ states/);

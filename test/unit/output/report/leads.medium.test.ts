@@ -60,9 +60,9 @@ describe('scopes that --set blocks', () => {
     expect(text).toContain("Not started: 'four nodes', 'last'.");
   });
 
-  test('do so in a pass too', async () => {
+  test('do so in a complete search too', async () => {
     const { code, text, out } = await checkCommand(subject, '--set=nodes=4');
-    expect([code, text]).toEqual([0, expect.stringContaining(FOLDED)]);
+    expect([code, text]).toEqual([1, expect.stringContaining(FOLDED)]);
     expect(out.replaceAll(/\s+/g, ' ')).toMatch(HINT);
     expect(text).not.toContain('Not started');
   });

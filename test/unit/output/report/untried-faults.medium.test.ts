@@ -140,7 +140,10 @@ test('the command for a file must suit all of its specs', async () => {
     name: 'counter',
     define: () => behaviour({ n: 0 }, { up: () => ({ n: 1 }) }),
   });
-  const other = spec(counter, { about: 'counts', properties: [] });
+  const other = spec(counter, {
+    about: 'counts',
+    properties: [invariant('is small', ({ n }) => n < 2)],
+  });
   expect(await followAdvice({ [file]: () => ({ subject }) }, file)).toEqual([
     'diskLoss, partitions=one-way, tornWrite',
     'store.ts --set diskLoss=1',

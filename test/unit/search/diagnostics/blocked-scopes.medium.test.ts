@@ -106,7 +106,7 @@ test.each([
   }
 });
 
-test('a blocked scope fails a strict check, and the suggested setting finds its bug', async () => {
+test('a blocked scope is UNTESTED, and the suggested setting finds its bug', async () => {
   const { text, code } = await checkCommand(twoAcks, '--strict');
   expect(text).toContain(
     `[blocked-scope: five] In scope 'five', the bound inFlight ≤ 3 prunes every "write" of role writer.`,
@@ -114,7 +114,7 @@ test('a blocked scope fails a strict check, and the suggested setting finds its 
   expect(text).toContain('five (blocked)');
   expect(text).toContain('try --set inFlight=5');
   expect(code).toBe(1);
-  expect((await check(twoAcks)).verdict).toBe('HOLDS');
+  expect((await check(twoAcks)).verdict).toBe('UNTESTED');
   expect((await check(twoAcks, { set: { inFlight: 5 } })).verdict).toBe('VIOLATED');
 });
 
@@ -147,7 +147,7 @@ test('a state-machine model whose bound prunes every step is untested', async ()
     {
       about: 'a counter',
       bounds: { max: atMostOverall(0, ({ n }) => n) },
-      properties: [invariant('small', ({ n }) => n < 2)],
+      properties: [invariant('small', ({ n }) => n < 3)],
     },
   );
   expect((await check(counter)).verdict).toBe('UNTESTED');
@@ -174,7 +174,7 @@ test('a sweep marks the blocked scopes', async () => {
   expect(text).toContain(
     "2 untested 2 'three' is blocked by inFlight, 'five' is blocked by inFlight",
   );
-  expect(text).toMatch(/3 holds \d+ 'five' is blocked by inFlight/);
+  expect(text).toMatch(/3 untested \d+ 'five' is blocked by inFlight/);
 });
 
 test('--for counts a larger size only with a bound that does not block it', async () => {

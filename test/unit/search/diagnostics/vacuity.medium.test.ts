@@ -151,7 +151,7 @@ test('the reference engine marks the same properties, except for liveness and co
 
 test('the report says so', async () => {
   const { code, out } = await run(['check', 'still', '--details'], [still]);
-  expect(code).toBe(0);
+  expect(code).toBe(1);
   expect(out).toContain('"no step is right" holds vacuously: no transition changes');
   expect(out).toContain('! holds vacuously  no step is right\n');
 });
@@ -182,9 +182,9 @@ test('if only witnesses are missing, the properties hold', async () => {
   expect((await run(['check', 'climb', '--set', 'most=4'], [climbSpec])).code).toBe(1);
 });
 
-test('with other settings a missing witness is no failure', async () => {
+test('with other settings a missing witness is a failure too', async () => {
   const { code, out } = await run(['check', 'climb', '--set', 'most=3'], [climbSpec]);
-  expect(code).toBe(0);
+  expect(code).toBe(1);
   expect(out).toContain('UNTESTED  climb  2 witnesses not reached\n');
 });
 

@@ -6,6 +6,7 @@ import {
   spec,
   vocabulary,
 } from '../../../../checker/index.ts';
+import { expectVerdict } from '../../../e2e/verdicts/expect-verdict.ts';
 import { checkCommand } from '../../commands/cli/fake-io.ts';
 import { aligned } from './cases/aligned-timers.ts';
 import { heartbeatsSpec } from './cases/bound-stops-time.ts';
@@ -35,25 +36,24 @@ async function passOf(of: Spec, ...options: string[]): Promise<string> {
 
 describe('latency-limited', () => {
   test('names the scope and the bound, although another scope stays below it', async () => {
-    const text = await passOf(heartbeatsSpec);
+    const text = await expectVerdict(heartbeatsSpec, 'UNTESTED');
     expect(text.match(/\[latency-limited.*?\./g)).toEqual([
       '[latency-limited: two regions] With a latency of 5 in the scope "two regions", the bound inFlight=4 pruned a step.',
     ]);
   });
 
   test('applies to a range that starts at 0, but not to a latency of 0', async () => {
-    const upTo = (max: number) =>
-      passOf(
-        heartbeatsSpec,
-        '--scope=two regions',
-        `--set=minLatency=0,maxLatency=${max},inFlight=3`,
-      );
-    expect(await upTo(5)).toContain('[latency-limited: two regions]');
-    expect(await upTo(0)).not.toContain('latency-limited');
+    const upTo = (maxLatency: number) => ({
+      scope: 'two regions',
+      set: { minLatency: 0, maxLatency, inFlight: 3 },
+    });
+    expect(await expectVerdict(heartbeatsSpec, 'UNTESTED', upTo(5))).toContain(
+      '[latency-limited: two regions]',
+    );
+    await expectVerdict(heartbeatsSpec, 'HOLDS', upTo(0));
   });
 
-  test('fails a strict check, unless it is accepted for its scope', async () => {
-    expect((await checkCommand(heartbeatsSpec, '--strict')).code).toBe(1);
+  test('can be accepted for its scope', async () => {
     const accept = { 'latency-limited: two regions': 'a test' };
     expect(await passOf({ ...heartbeatsSpec, accept })).not.toContain('latency-limited');
   });
@@ -158,7 +158,7 @@ describe('as the manual says', () => {
     ['every phase of a watchdog', lockstep, 'staggered=true'],
     ['room for all messages', heartbeatsSpec, 'inFlight=12'],
   ])('%s reveals a bug', async (_, of, settings) => {
-    await passOf(of);
+    await expectVerdict(of, of === heartbeatsSpec ? 'UNTESTED' : 'HOLDS');
     expect((await checkCommand(of, `--set=${settings}`)).text).toContain('VIOLATED');
   });
 

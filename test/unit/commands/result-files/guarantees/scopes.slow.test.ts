@@ -142,7 +142,11 @@ function attacked(traitors: number): Spec {
     name: 'attacked',
     roles,
   });
-  return spec(model, { about, network: 'any', properties: [] });
+  return spec(model, {
+    about,
+    network: 'any',
+    properties: [invariant('is small', ({ node }) => node.every((n) => n < 2))],
+  });
 }
 
 function differences(before: Spec, now: Spec): readonly string[] {
