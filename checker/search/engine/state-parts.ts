@@ -20,6 +20,8 @@ export interface StatePart {
   readonly rises: number;
   /** Set if that maximum has risen repeatedly, but the part is a timer, or a bound reads it. */
   readonly isBounded?: true;
+  /** If these are messages that pile up, the periodic timer that sends them. */
+  readonly timer?: string;
   readonly isCollection?: boolean;
   /** For the JSON report: if it is growing, its lowest positive values or sizes, in ascending order. */
   readonly lowest?: readonly number[];
@@ -51,7 +53,7 @@ export const COPIES = 'copies of one message in flight';
 export const MESSAGE = 'any message';
 
 /** The end of the names of the parts that are the messages of one kind. */
-const IN_FLIGHT = ' messages in flight';
+export const IN_FLIGHT = ' messages in flight';
 
 /** The end of the names of the parts that count the keys of an object. Such a part is listed only if it grows. */
 export const KEYS = ' (number of keys)';

@@ -28,12 +28,17 @@ export function explainUndecided({ result }: CheckReport): readonly string[] {
 
 /** Names the step whose pruning leaves a liveness property undecided. Whether a guard may limit that step depends on its fairness. */
 export function explainPruned({ pruned, isPrunedMissing }: CheckReport): readonly string[] {
-  const page = `To decide the property, see ${manualPage('how-to/state-space-explosion')}#undecided-liveness.`;
+  const link = `${manualPage('how-to/state-space-explosion')}#undecided-liveness`;
+  const page = `To decide the property, see ${link}.`;
   if (isPrunedMissing)
     return [`No such execution is shown, because the search for one reached its limit. ${page}`];
   if (pruned === undefined) return [];
-  const { isShortest, step, isFair } = pruned;
+  const { isShortest, step, isFair, guards } = pruned;
+  const guard =
+    guards.length === 0
+      ? ''
+      : ` A guard decides the property: let ${joinNames(guards)}. A pass then covers only that many of these steps, and is unreliable if they hinder the awaited work.`;
   return [
-    `The trace shows ${isShortest ? 'a shortest' : 'one'} such execution. The pruned step, ${step}, is ${isFair ? 'fair' : 'not fair'}. ${page}`,
+    `The trace shows ${isShortest ? 'a shortest' : 'one'} such execution. The pruned step, ${step}, is ${isFair ? 'fair' : 'not fair'}.${guard} ${guard ? `See ${link}.` : page}`,
   ];
 }

@@ -65,7 +65,7 @@ describe('an id has no order and no number', () => {
 
   test('the error names the possible operation', () => {
     expect(() => first < second).toThrowErrorMatchingInlineSnapshot(
-      `[TypeError: process id server-1 was used as a number or compared with < or >; ids can only be compared with ===]`,
+      `[TypeError: process id server-1 was used as a number or compared with < or >; ids can only be compared with ===. Process ids cannot be sorted. To choose between processes, see "Breaking ties by process id" in docs/how-to/recipes-for-protocols.md.]`,
     );
   });
 });
