@@ -21,6 +21,12 @@ export class VirtualHost extends VirtualSources {
     let count = 0;
     this.timers = new VirtualTimers({
       elapsed: () => this.time(),
+      peek: () => {
+        const { hasReadClock } = this;
+        const time = this.time();
+        this.hasReadClock = hasReadClock;
+        return time;
+      },
       advanceTo: (due) => this.advanceTo(due),
       identify: options.identify ?? (() => [count++, '']),
       onStart: options.onStart,
