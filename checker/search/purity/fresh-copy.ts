@@ -2,6 +2,7 @@
  * Tests whether a changed outer variable affects a model's results, by comparing them with those of a freshly loaded copy of the program.
  */
 
+import { groupBy } from '../../language/collections.ts';
 import { HIDDEN_STATE_REMEDY, ModelError } from '../../language/errors.ts';
 import type { ModelInstance } from '../../language/model/instance.ts';
 import type { Configuration } from '../../language/spec/configuration.ts';
@@ -27,7 +28,12 @@ interface EvaluationRequest {
   readonly data: Json | undefined;
   /** The names of the properties to evaluate. A search may check only some of those in the spec. */
   readonly names: readonly string[];
+  /** If given, the functions are not called beforehand, and the actions run in this order. The result is then only that of the state itself. */
+  readonly order?: (typeof ORDERS)[number] | undefined;
 }
+
+/** If one function sets a variable that another reads, the reader sees its first value in one of these orders. */
+const ORDERS = ['declared', 'reversed'] as const;
 
 interface FreshResults extends StateResults {
   /** The result of `findCachedRead`. It is not thrown, because the fresh copy has its own error classes. */
@@ -37,17 +43,27 @@ interface FreshResults extends StateResults {
 /** The number of states that are evaluated in a fresh copy of the program. */
 const MAX_STATES = 8;
 
+/** The number of those that are also evaluated in each of `ORDERS`. */
+const MAX_ORDERED_STATES = 3;
+
 /**
  * The results of a model that has just been loaded. In each state its processes, messages and actions are first called in reverse order, so a
  * function that caches its first result, or numbers values as it meets them, returns a different result than in the original program.
  */
 export function* freshResultsOf(
   declared: Configuration,
-  { data, names }: EvaluationRequest,
+  request: EvaluationRequest,
 ): Iterable<FreshResults> {
+  const { data, names, order } = request;
   const { model } = declared;
   const properties = declared.properties.filter(({ name }) => names.includes(name));
   const configuration = { ...declared, properties };
+  if (order !== undefined) {
+    const ordered =
+      order === 'reversed' ? { ...configuration, model: reverseActions(model) } : configuration;
+    for (const results of resultsFor(ordered, request)) yield { ...results, cachedRead: undefined };
+    return;
+  }
   const reversed = {
     ...configuration,
     model: {
@@ -62,6 +78,24 @@ export function* freshResultsOf(
   });
   for (const results of all) yield { ...results, cachedRead };
 }
+
+/** A walk depends on the order of the actions, so with an `order` it ends at its first state. */
+function* resultsFor(configuration: Configuration, { data, order }: EvaluationRequest) {
+  for (const results of sampleResults(configuration, stateOf(data))) {
+    yield results;
+    if (order !== undefined) return;
+  }
+}
+
+/** The actions of one name keep their order, as do the processes, because a model's results may depend on those. */
+const reverseActions = (model: ModelInstance): ModelInstance => ({
+  ...model,
+  actions: [...groupBy(model.actions, ({ name }) => name).values()].reverse().flat(),
+  processes: model.processes.map(({ role, ...process }) => ({
+    ...process,
+    role: { ...role, actions: Object.fromEntries(Object.entries(role.actions ?? {}).reverse()) },
+  })),
+});
 
 const stateOf = (data: Json | undefined) => (data === undefined ? data : deserialiseState(data));
 
@@ -88,21 +122,32 @@ export function registerFreshCopyLoader(load: () => Promise<FreshCopy>): void {
 /**
  * Compares the results of a model with those of freshly loaded copies: one copy for each of some deep states, and one for the initial states.
  * Within one copy, a cache with an incomplete key always repeats its wrong result. Does nothing where the program cannot be reloaded.
+ * @param isPass whether no function throws, so that the order of their calls cannot matter. Each order then gets copies of its own
  * @throws ModelError with the first result that differs
  */
 export async function compareWithFreshCopies(
   configuration: Configuration,
   samples: readonly SearchPath[],
   deadline: Deadline,
+  isPass: boolean,
 ): Promise<void> {
   if (reload === undefined) return;
   setActivity('comparing with a freshly loaded model');
   const serialisedStates = await deadline.run(() =>
     deepStates(configuration, samples).flatMap(serialiseState),
   );
-  for (const data of [...serialisedStates, undefined]) {
+  const { model, properties } = configuration;
+  const names = properties.map(({ name }) => name);
+  const orders = isPass && !(model.kind === 'system' && model.isAsync) ? ORDERS : [];
+  const requests: readonly EvaluationRequest[] = [
+    ...[...serialisedStates, undefined].map((data) => ({ data, names })),
+    ...orders.flatMap((order) =>
+      serialisedStates.slice(0, MAX_ORDERED_STATES).map((data) => ({ data, names, order })),
+    ),
+  ];
+  for (const request of requests) {
     const freshCopy = await reload();
-    await deadline.run(() => compareResults(configuration, data, freshCopy));
+    await deadline.run(() => compareResults(configuration, request, freshCopy));
   }
 }
 
@@ -121,14 +166,13 @@ function deepStates(
 /** @throws ModelError with the first result that differs */
 function compareResults(
   configuration: Configuration,
-  data: Json | undefined,
+  request: EvaluationRequest,
   freshCopy: FreshCopy,
 ): void {
   const { spec } = configuration;
   const description = `${spec}: a function of the model or a property`;
-  const names = configuration.properties.map(({ name }) => name);
-  const freshResults = freshCopy(selectionOf(configuration), { data, names })[Symbol.iterator]();
-  const originalResults = sampleResults(configuration, stateOf(data));
+  const freshResults = freshCopy(selectionOf(configuration), request)[Symbol.iterator]();
+  const originalResults = resultsFor(configuration, request);
   for (;;) {
     const [{ value: original, done }, { value: freshValue }] = runAttributed(description, () => [
       originalResults.next(),
