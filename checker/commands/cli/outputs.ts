@@ -33,7 +33,7 @@ interface CommandResults {
   suites(): readonly Suite[];
   /** The results whose branch coverage is reported. */
   readonly results: readonly CheckResult[];
-  /** The searched configurations, one for each scope. */
+  /** The configuration of each scope; after a violation, that of its scope. */
   readonly configurations: readonly Configuration[];
 }
 

@@ -3,7 +3,7 @@
  * so that upgrading Holds does not fail a project's CI.
  */
 
-import { UsageError } from '../../language/errors.ts';
+import { ignoringErrors, UsageError } from '../../language/errors.ts';
 import { configure } from '../../language/spec/configuration.ts';
 import { settingsToRepeat } from '../../language/spec/effective-settings.ts';
 import type { Spec } from '../../language/spec/spec.ts';
@@ -32,7 +32,7 @@ export async function compareFiles(
   isEquivalent: IsEquivalent,
 ): Promise<readonly ComparedFile[]> {
   const compare = async (path: string, text: string): Promise<Omit<ComparedFile, 'path'>> => {
-    const committed = files.read(path);
+    const committed = update ? ignoringErrors(() => files.read(path)) : files.read(path);
     if (committed === text) return { state: 'identical' };
     if (update) {
       files.write(path, text);

@@ -57,10 +57,10 @@ export const defaultPath = ({ spec, variant, property }: Trace): string =>
  */
 export function primaryPath(trace: Trace, files: Files): string {
   const path = defaultPath(trace);
-  const existing = trace.module === undefined ? undefined : files.read(`${path}.json`);
-  return existing === undefined || existing.includes(`"module": ${JSON.stringify(trace.module)}`)
-    ? path
-    : inFolderOfModule(path, trace.module ?? '');
+  if (trace.module === undefined) return path;
+  const mark = `"module": ${JSON.stringify(trace.module)}`;
+  const isFree = ignoringErrors(() => files.read(`${path}.json`)?.includes(mark) ?? true);
+  return isFree ? path : inFolderOfModule(path, trace.module);
 }
 
 /** A path at which a trace without the declared timing or faults of the network does not replace one that has them. */

@@ -1,6 +1,7 @@
 /** Describes how a value has changed, for traces and error messages. Values are canonical JSON. */
 
 import { groupBy, ownValue } from '../collections.ts';
+import { truncate } from './abbreviate.ts';
 import { areEqualJson, type Json, stringifyJson } from './canonical.ts';
 import { formatJson } from './format.ts';
 import { decodeJson, isJsonObject, type JsonObject } from './json.ts';
@@ -12,14 +13,19 @@ const MAX_ELEMENT_LENGTH = 48;
 /** The limits of a list that is printed whole. */
 const SHORT_LIST = { items: 4, characters: 72 };
 
+/** A change below `maxDepth`, as in a linked list, is summarised by the start of the new value at `shownDepth`. */
+const DEEP_CHANGE = { maxDepth: 10, shownDepth: 4, characters: 60 };
+const TOO_DEEP = '';
+
 /**
  * The changes from one value to another, one short line each: `term 0 → 1`, `votes + {server-1}`, `log [1] → [2, 1]`,
- * `nextIndex server-2: 2 → 1`. With the old value, they determine the contents of the new one. Empty if the values are equal.
+ * `nextIndex server-2: 2 → 1`. With the old value, they determine the contents of the new one, unless a change is very deep.
+ * Empty if the values are equal.
  */
 export function describeChanges(before: Json, after: Json, path = ''): readonly string[] {
   if (areEqualJson(before, after)) return [];
   const [old = before, current = after] = withDistinctClasses([before, after]);
-  return diff(old, current, path);
+  return diff(old, current, path, 0);
 }
 
 /** The lines that describe the change of one field. */
@@ -35,8 +41,8 @@ export function changesByField(before: Json, after: Json): readonly FieldChange[
   const [from = before, to = after] = withDistinctClasses([before, after]);
   const [old, current] = decodeBoth(from, to);
   return old.kind === 'record' && current.kind === 'record'
-    ? diffRecords(old.fields, current.fields, '')
-    : [{ field: '', lines: diff(from, to, '') }];
+    ? diffRecords(old.fields, current.fields, '', 1)
+    : [{ field: '', lines: diff(from, to, '', 0) }];
 }
 
 /** The class of a record counts as a field if it changes. */
@@ -46,25 +52,34 @@ function decodeBoth(before: Json, after: Json) {
   return [decode(before), decode(after)] as const;
 }
 
-function diff(before: Json, after: Json, path: string): readonly string[] {
-  if (stringifyJson(before) === stringifyJson(after)) return [];
+function diff(before: Json, after: Json, path: string, depth: number): readonly string[] {
+  if (areEqualJson(before, after)) return [];
+  if (depth > DEEP_CHANGE.maxDepth) return [TOO_DEEP];
+  const lines = diffParts(before, after, path, depth + 1);
+  return depth === DEEP_CHANGE.shownDepth && lines.includes(TOO_DEEP)
+    ? [`${path} → ${truncate(formatJson(after), DEEP_CHANGE.characters)}`]
+    : lines;
+}
+
+/** @param depth that of the parts */
+function diffParts(before: Json, after: Json, path: string, depth: number): readonly string[] {
   const [old, current] = decodeBoth(before, after);
   if (old.kind === 'record' && current.kind === 'record')
-    return diffRecords(old.fields, current.fields, path).flatMap(({ lines }) => lines);
+    return diffRecords(old.fields, current.fields, path, depth).flatMap(({ lines }) => lines);
   if (old.kind !== 'scalar' && typeOf(before) !== typeOf(after) && areEqualJson(old, current))
     return [joinWithSpaces(path, typeOf(before), '→', typeOf(after))];
   if (old.kind === current.kind && membersOf(after)?.length === 0 && path !== '')
     return [`${path} → ${formatJson(after)}`];
   if (isReordered(before, after)) return [formatChange(path, before, after)];
   if (old.kind === 'map' && current.kind === 'map')
-    return diffMaps(old.entries, current.entries, path);
+    return diffMaps(old.entries, current.entries, path, depth);
   if (old.kind === 'set' && current.kind === 'set')
     return [
       ...formatMembers(path, '−', without(old.items, current.items), '{}'),
       ...formatMembers(path, '+', without(current.items, old.items), '{}'),
     ];
   if (old.kind === 'list' && current.kind === 'list' && !areEqualJson(old.items, current.items))
-    return diffLists(old.items, current.items, path);
+    return diffLists(old.items, current.items, path, depth);
   return [formatChange(path, before, after)];
 }
 
@@ -98,31 +113,42 @@ function isReordered(before: Json, after: Json): boolean {
   return !areEqualJson(kept, current.slice(0, kept.length));
 }
 
-const diffRecords = (before: JsonObject, after: JsonObject, path: string): readonly FieldChange[] =>
+const diffRecords = (
+  before: JsonObject,
+  after: JsonObject,
+  path: string,
+  depth: number,
+): readonly FieldChange[] =>
   Object.keys({ ...before, ...after }).map((field) => ({
     field,
-    lines: diffField(ownValue(before, field), ownValue(after, field), fieldPath(path, field)),
+    lines: diffField(
+      ownValue(before, field),
+      ownValue(after, field),
+      fieldPath(path, field),
+      depth,
+    ),
   }));
 
 function diffField(
   old: Json | undefined,
   current: Json | undefined,
   path: string,
+  depth: number,
 ): readonly string[] {
+  if (old !== undefined && current !== undefined) return diff(old, current, path, depth);
   const value = current ?? old ?? null;
   // `count + 7` would read like an increment, so only a record, such as a row, or an empty value is added or removed.
   const isItem =
     ['none', 'undefined'].includes(formatJson(value)) || decodeJson(value).kind === 'record';
-  if (isItem && (old === undefined) !== (current === undefined))
-    return formatItems(path, old === undefined ? '+' : '−', [formatJson(value)]);
-  return old !== undefined && current === undefined
-    ? [`${path} ${formatJson(old)} → absent`]
-    : diff(old ?? null, current ?? null, path);
+  if (isItem) return formatItems(path, old === undefined ? '+' : '−', [formatJson(value)]);
+  return old === undefined
+    ? diff(null, value, path, depth)
+    : [`${path} ${formatJson(old)} → absent`];
 }
 
 type Entries = readonly (readonly [Json, Json])[];
 
-function diffMaps(before: Entries, after: Entries, path: string): readonly string[] {
+function diffMaps(before: Entries, after: Entries, path: string, depth: number): readonly string[] {
   const old = new Map(before.map(([key, value]) => [stringifyJson(key), value]));
   const current = new Map(after.map(([key, value]) => [stringifyJson(key), value]));
   const removed = before
@@ -133,7 +159,7 @@ function diffMaps(before: Entries, after: Entries, path: string): readonly strin
     .map(([key, value]) => `${formatJson(key)}: ${formatJson(value)}`);
   const changed = before.flatMap(([key, value]) => {
     const next = current.get(stringifyJson(key));
-    return next === undefined ? [] : diff(value, next, keyPath(path, key));
+    return next === undefined ? [] : diff(value, next, keyPath(path, key), depth);
   });
   return [
     ...formatItems(path, '−', removed, '{}'),
@@ -147,6 +173,7 @@ function diffLists(
   before: readonly Json[],
   after: readonly Json[],
   path: string,
+  depth: number,
 ): readonly string[] {
   if (areEqualJson(before, after.slice(0, before.length)))
     return formatMembers(path, '+', after.slice(before.length), '[]');
@@ -154,7 +181,7 @@ function diffLists(
   if (before.length !== after.length) return describeSplice(before, after, path);
   return before.flatMap((old, index) => {
     const current = after[index] ?? null;
-    return areEqualJson(old, current) ? [] : diffElement(old, current, `${path}[${index}]`);
+    return areEqualJson(old, current) ? [] : diffElement(old, current, `${path}[${index}]`, depth);
   });
 }
 
@@ -180,9 +207,11 @@ function describeSplice(
   return [formatChange(position, removed, added)];
 }
 
-function diffElement(before: Json, after: Json, path: string): readonly string[] {
+function diffElement(before: Json, after: Json, path: string, depth: number): readonly string[] {
   const formatItems = formatChange(path, before, after);
-  return formatItems.length <= MAX_ELEMENT_LENGTH ? [formatItems] : diff(before, after, path);
+  return formatItems.length <= MAX_ELEMENT_LENGTH
+    ? [formatItems]
+    : diff(before, after, path, depth);
 }
 
 const formatChange = (path: string, before: Json, after: Json): string =>

@@ -17,7 +17,7 @@ export function withClassField(json: Json): Json {
 
 /** Gives a class field to each Record, at any depth, whose fields are also those of another class or of a plain object among the values. */
 export function withDistinctClasses(values: readonly Json[]): readonly Json[] {
-  const lookalikes = groupBy(values.flatMap(objectsIn), (object) =>
+  const lookalikes = groupBy(objectsIn(values), (object) =>
     JSON.stringify(
       Object.keys(object)
         .filter((name) => name !== '#record')
@@ -38,7 +38,9 @@ export function withDistinctClasses(values: readonly Json[]): readonly Json[] {
   return ambiguous.size === 0 ? values : values.map(mark);
 }
 
-function objectsIn(json: Json): readonly JsonObject[] {
-  if (isList(json)) return json.flatMap(objectsIn);
-  return isJsonObject(json) ? [json, ...Object.values(json).flatMap(objectsIn)] : [];
+function objectsIn(json: Json, found: JsonObject[] = []): readonly JsonObject[] {
+  if (isJsonObject(json)) found.push(json);
+  if (typeof json === 'object')
+    for (const part of Object.values(json ?? {})) objectsIn(part, found);
+  return found;
 }

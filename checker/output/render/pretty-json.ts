@@ -11,9 +11,12 @@ const WIDTH = 100;
  * @param column the number of characters before it on that line
  */
 export function prettyJson(json: Json, indent = '', column = 0): string {
-  const line = oneLine(json);
+  // Further indentation would make the file grow with the square of the depth.
+  if (indent.length >= WIDTH) return oneLine(json);
   // A comma may follow.
-  if (column + line.length + 1 <= WIDTH) return line;
+  const room = WIDTH - column - 1;
+  const line = roomAfter(json, room) < 0 ? undefined : oneLine(json);
+  if (line !== undefined && line.length <= room) return line;
   const inner = `${indent}  `;
   if (isList(json)) {
     const items = json.map((item) => inner + prettyJson(item, inner, inner.length));
@@ -26,7 +29,18 @@ export function prettyJson(json: Json, indent = '', column = 0): string {
     });
     return `{\n${members.join(',\n')}\n${indent}}`;
   }
-  return line;
+  return line ?? literal(json);
+}
+
+/** An upper bound on the characters that are left after writing a value. It stops counting once that is negative. */
+export function roomAfter(json: Json, room: number): number {
+  if (typeof json !== 'object' || json === null) return room - String(json).length;
+  let left = room;
+  for (const part of isList(json) ? json : Object.entries(json).flat()) {
+    if (left < 0) break;
+    left = roomAfter(part, left - 1);
+  }
+  return left;
 }
 
 function oneLine(json: Json): string {

@@ -1,6 +1,7 @@
 /** Splits a log file into entries, whether it has one per line, is a JSON array, or is pretty-printed. */
 
 import { stripVTControlCharacters } from 'node:util';
+import { tokensOf } from '../../language/exact-json.ts';
 
 /** The line ends of Unix, Windows and old Macs. */
 export const LINE_END = /\r*\n|\r/;
@@ -14,9 +15,9 @@ export const MAX_NESTING = 1000;
 /** Removes the colour codes of a terminal, except within strings, where they are data. */
 export const withoutColours = (line: string): string =>
   line.includes('\x1b')
-    ? line.replace(/"(?:[^"\\]|\\.)*"|[^"]+/g, (part) =>
+    ? Array.from(tokensOf(line, /[^"]+/), ([part]) =>
         part.startsWith('"') ? part : stripVTControlCharacters(part),
-      )
+      ).join('')
     : line;
 
 /** The text of one entry of a log: a line, or a JSON value that may span several. */
@@ -59,8 +60,8 @@ export function* splitEntries(lines: Iterable<string>, isJson: boolean): Generat
   }));
 }
 
-/** A string, a bracket, a comma, a line end, or a part of another value. */
-const TOKEN = /"(?:[^"\\\n]|\\.)*"|[[\]{},\n]|[^\s"[\]{},]+|"/g;
+/** A bracket, a comma, a line end, or a part of a value other than a string. */
+const TOKEN = /[[\]{},\n]|[^\s"[\]{},]+/;
 
 /** The elements of a JSON array, or the values that follow each other. They are not parsed, so that an error can name its entry. */
 function splitJsonValues(lines: readonly string[], first: number): readonly RawEntry[] {
@@ -72,7 +73,7 @@ function splitJsonValues(lines: readonly string[], first: number): readonly RawE
     if (start) found.push({ text: source.slice(start.offset, offset), line: start.line, isLast });
     start = undefined;
   };
-  for (const { 0: token, index } of source.matchAll(TOKEN)) {
+  for (const [token, index] of tokensOf(source, TOKEN)) {
     const isBetween = depth === 0 && /^[,\n\]]$/.test(token);
     if (token === '\n') line++;
     if (isBetween) {

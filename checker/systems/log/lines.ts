@@ -43,7 +43,7 @@ export class LogLines implements Iterable<unknown> {
         const parsed = this.#read(entry, number);
         if (entry.text.length > MAX_NESTING && isDeeperThan(parsed, MAX_NESTING))
           throw new UsageError(
-            `${this.locationOf(number)} cannot be read: it is nested too deeply.`,
+            `${this.locationOf(number)} cannot be read: it is nested more than ${MAX_NESTING} levels deep.`,
           );
         yield parsed;
       }

@@ -47,7 +47,9 @@ export async function compareResults(
     updateCommand,
     sharedFiles: [...sharedFiles, ...unremoved],
     obsolete,
-    changes: withAcceptance(changes, plan.loadedSpecs, newResults, sharedFiles),
+    changes: request.update
+      ? withAcceptance(changes, plan.loadedSpecs, newResults, sharedFiles)
+      : changes,
     counts: countChanges(results, plan.saved, newResults, sharedFiles),
   };
 }
@@ -124,7 +126,8 @@ function withAcceptance(
   newResults: readonly SpecResults[],
   files: RegressionRun['sharedFiles'],
 ): RegressionRun['changes'] {
-  const isWritten = files.some(({ path, state }) => path === RESULTS && state === 'written');
+  // A concurrent update may have written the same text first.
+  const isWritten = files.some((file) => file.path === RESULTS && isCurrent(file));
   const isRecorded = (name: string) =>
     !specs.some((spec) => spec.name === name) || newResults.some(({ spec }) => spec === name);
   return changes.map((change) => ({ ...change, isAccepted: isWritten && isRecorded(change.spec) }));

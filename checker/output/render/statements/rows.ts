@@ -7,7 +7,12 @@ import { mapValues } from '../../../language/collections.ts';
 import { areEqualJson } from '../../../language/values/canonical.ts';
 import { describeChanges } from '../../../language/values/describe-changes.ts';
 import { formatJson } from '../../../language/values/format.ts';
-import { decodeJson, isJsonObject, type Json } from '../../../language/values/json.ts';
+import {
+  decodeJson,
+  isHiddenField,
+  isJsonObject,
+  type Json,
+} from '../../../language/values/json.ts';
 import type { StateJson } from '../../../search/semantics/transition.ts';
 import type { Trace } from '../../../search/trace/trace.ts';
 import { clip } from '../../text/layout.ts';
@@ -19,12 +24,12 @@ export function keyedRows(state: StateJson, primaryKeys: PrimaryKeys): StateJson
   const tableFields = (server: string, [table, json]: [string, Json]): [string, Json][] => {
     // A table is a set of rows.
     const [key, value] = [primaryKeys[`${server}.${table}`], decodeJson(json)];
-    if (key === undefined || value.kind !== 'set') return [[table, json]];
+    if (key === undefined || value.kind !== 'set') return [[quoted(table), json]];
     const nameOf = (row: Json) => key.map((column) => formatJson(Object(row)[column] ?? null));
     const rest = (row: Json) =>
       Object.entries<Json>(Object(row)).filter(([name]) => !key.includes(name));
     return value.items.map((row) => [
-      `${table}[${nameOf(row).join(', ')}]`,
+      `${quoted(table)}[${nameOf(row).join(', ')}]`,
       Object.fromEntries(rest(row)),
     ]);
   };
@@ -35,6 +40,15 @@ export function keyedRows(state: StateJson, primaryKeys: PrimaryKeys): StateJson
   return mapValues(state, (json, name) => keyed(name, json));
 }
 
+/** Quotes a name whose end could not be found in a change. */
+const quoted = (name: string): string =>
+  /[ "]/.test(name) && !isHiddenField(name) ? JSON.stringify(name) : name;
+
+const QUOTED = /"(?:[^"\\]|\\.)*"/g;
+
+/** The name at the start of a change, and the primary key after it. */
+const ROW = new RegExp(`^((?:${QUOTED.source}|[^[ ])*)(\\[.*?\\])?`);
+
 /** A trace whose steps change single columns of rows. It is only for display. */
 export function withKeyedRows(trace: Trace): Trace {
   const { primaryKeys: keys, initial, steps } = trace;
@@ -44,10 +58,11 @@ export function withKeyedRows(trace: Trace): Trace {
 }
 
 /** The table of a row or of a change: `db.accounts` for `db.accounts[1].balance 100 → 101`. */
-export const tableOf = (text: string): string => text.replace(/[[ ].*/s, '');
+export const tableOf = (text: string): string =>
+  (ROW.exec(text)?.[1] ?? '').replace(QUOTED, (name) => JSON.parse(name));
 
 /** The row or key of a change: `db.accounts[1]`. */
-export const rowOf = (change: string): string => /^[^[ ]*(\[.*?\])?/.exec(change)?.[0] ?? '';
+export const rowOf = (change: string): string => ROW.exec(change)?.[0] ?? '';
 
 /** The changes between two keyed states, apart from the statuses of tasks. Long values are truncated. */
 export const rowChanges = (
@@ -66,7 +81,7 @@ export const rowChanges = (
     );
 
 /** The column or key of a change: `db.accounts.balance`. */
-const columnOf = (change: string): string => change.replace(/\[.*?\]/, '').replace(/ .*/s, '');
+const columnOf = (change: string): string => ROW.exec(change.replace(/\[.*?\]/, ''))?.[1] ?? '';
 
 /** At most `max` lines, of which the last names the columns of the changes that do not fit. */
 export function limitChanges(max: number, changes: readonly string[]): readonly string[] {

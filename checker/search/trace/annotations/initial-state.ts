@@ -35,7 +35,7 @@ function contrastingStates(states: readonly ModelState[]): readonly ModelState[]
     const keyIn = (state: ModelState) => canonicalKey(Reflect.get(state, name));
     return states.find((state) => keyIn(state) !== keyIn(first)) ?? first;
   });
-  return [first, ...others];
+  return [...new Set([first, ...others])];
 }
 
 /** The random durations with which the processes of an execution start, as a part of its trace. */

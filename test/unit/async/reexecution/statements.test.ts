@@ -1,6 +1,12 @@
 import { expect, test } from 'vitest';
+import { formatCell } from '../../../../checker/async/servers/postgres/describe.ts';
 import { shortenStatement } from '../../../../checker/async/tasks/step-text.ts';
-import { keyedRows, rowChanges, rowOf } from '../../../../checker/output/render/statements/rows.ts';
+import {
+  keyedRows,
+  rowChanges,
+  rowOf,
+  tableOf,
+} from '../../../../checker/output/render/statements/rows.ts';
 
 const columns = Array.from({ length: 30 }, (_, at) => `column${at} = ${at}`).join(', ');
 
@@ -53,4 +59,16 @@ test('a changed row is shown as its key and the changed columns', () => {
     'db.log',
     'db.lines[2, "red pen"]',
   ]);
+});
+
+test.each(['My Schema.line items; --', 'quo"te'])('the table %s keeps its whole name', (table) => {
+  const stateWith = (rows: readonly number[]) =>
+    keyedRows({ db: { [table]: { '#set': rows } } }, {});
+  const changes = rowChanges(stateWith([]), stateWith([1]), []);
+  expect(changes.map(rowOf)).toEqual([`db.${JSON.stringify(table)}`]);
+  expect(changes.map(tableOf)).toEqual([`db.${table}`]);
+});
+
+test('a quote in a value is doubled, as in SQL', () => {
+  expect(formatCell(Buffer.from("x'y"))).toBe("'x''y'");
 });

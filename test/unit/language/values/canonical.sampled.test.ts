@@ -214,7 +214,7 @@ describe('non-data is rejected, with its path', () => {
   test('a value that contains itself', () => {
     expect(() => canonicalKey(circular)).toThrow(ModelError);
     expect(() => canonicalKey(circular)).toThrowErrorMatchingInlineSnapshot(
-      `[ModelError: The state or message at .self.again[0].self.again[0].self.again[ is circular or nested too deeply. Use Immutable.js collections, plain data and process ids.]`,
+      `[ModelError: The state or message at .self.again[0].self.again[0].self.again[ is circular, or nested more than 500 levels deep. Keep linked items in a List or a Map, and refer to them by index or key.]`,
     );
   });
 

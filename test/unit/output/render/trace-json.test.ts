@@ -76,7 +76,7 @@ test.each([
   ['[]', 'trace is an empty array; it must be an object with named fields.'],
   ['null', 'trace is null; it must be an object with named fields.'],
   ['{}', 'trace.format is missing; it must be holds-trace/1 or holds-trace/2 or holds-trace/3.'],
-  [`${'['.repeat(5000)}${']'.repeat(5000)}`, 'it is nested too deeply'],
+  [`${'['.repeat(5000)}${']'.repeat(5000)}`, 'it is nested more than 1600 levels deep'],
   [
     broken((trace) => ({ ...trace, format: 'holds-trace/4' })),
     'trace.format is "holds-trace/4"; it must be holds-trace/1 or holds-trace/2 or holds-trace/3.',

@@ -175,7 +175,9 @@ test.each(['1 :ok :read VALUE', '{"process": 1, "type": "ok", "f": "read", "valu
   'a value that is nested too deeply is rejected: %s',
   (line) => {
     const text = `${line.replace('VALUE', '['.repeat(1e5) + ']'.repeat(1e5))}\n`;
-    expect(() => read(text)).toThrow('one.log:1 cannot be read: it is nested too deeply.');
+    expect(() => read(text)).toThrow(
+      'one.log:1 cannot be read: it is nested more than 400 levels deep.',
+    );
   },
 );
 

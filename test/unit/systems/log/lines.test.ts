@@ -131,5 +131,20 @@ test('two ids of 64 bits are two processes', () => {
 test('a value that is nested too deeply is rejected with its line', () => {
   const value = `${'['.repeat(1e5)}${']'.repeat(1e5)}`;
   const line = `{"process": "client-1", "act": "ask", "after": {"phase": ${value}}}`;
-  expect(() => read(WHOLE + line)).toThrow('a.log:9 cannot be read: it is nested too deeply.');
+  expect(() => read(WHOLE + line)).toThrow(
+    'a.log:9 cannot be read: it is nested more than 1000 levels deep.',
+  );
+});
+
+test.each<readonly [string, (entries: readonly object[]) => string]>([
+  ['a JSON array', (entries) => JSON.stringify(entries, null, 2)],
+  [
+    'coloured lines',
+    (entries) => entries.map((one) => `\x1b[32m${JSON.stringify(one)}\n`).join(''),
+  ],
+  ['a spreadsheet', (entries) => entries.map((one) => `${cell(JSON.stringify(one))}\n`).join('')],
+])('a string of 12 MB is read in %s', (_, format) => {
+  const entries = [{ payload: `${'x'.repeat(12e6)}"}\\` }, { next: '' }];
+  const lines = new LogLines(lockServerLog, { 'a.log': format(entries).split('\n') });
+  expect([...lines].filter(Boolean)).toEqual(entries);
 });
