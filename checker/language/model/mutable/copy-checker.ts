@@ -102,8 +102,12 @@ export class CopyChecker {
     const seen = `Role ${subject} reads the clock, which ${behaviour} during a check.`;
     const why = `${effect}, so deadlines and the order of timestamps were not tested.`;
     const clock = { code: 'clock-stands-still', subject, seen, why, remedy } as const;
-    const random = this.choices.findings().map((finding) => ({ ...finding, remedy }));
-    return this.#clock ? [...random, { ...clock, location: this.#clock() }] : random;
+    const all = [
+      ...this.choices.findings(),
+      ...(this.#clock ? [{ ...clock, location: this.#clock() }] : []),
+    ];
+    // No search of a protocol tries other values, so the code that needs them never runs.
+    return all.map((finding) => ({ ...finding, remedy, voidsPass: true }));
   }
 }
 

@@ -24,32 +24,26 @@ async function counterRun(interval: number) {
 const run = await counterRun(1);
 const roles = { counter: { actions: { add: () => {} } } };
 
-test('a compare that returns false is named once, with its first step', async () => {
-  const warnings = (amount: number) => {
+test('a compare that returns false fails the test at that step', async () => {
+  const drive = (amount: number) => {
     let count = 0;
-    return warningsOf(() =>
-      run.drive({
-        roles: { counter: { actions: { add: () => (count += amount) } } },
-        compare: async ({ counter }) => counter.first() === count,
-      }),
-    );
+    return run.drive({
+      roles: { counter: { actions: { add: () => (count += amount) } } },
+      compare: async ({ counter }) => counter.first() === count,
+    });
   };
-  expect(await warnings(1)).toEqual([]);
-  expect(await warnings(7)).toMatchInlineSnapshot(`
-    [
-      "small, "counter: add, sends nothing": compare returned false after step 1 (counter: add), but only an exception fails the test. Assert with expect, and write a guard as an if statement.",
-    ]
-  `);
-  expect(await warningsOf(() => run.follow({ roles, compare: () => false }))).toEqual([
-    expect.stringContaining('compare returned false in the initial state'),
-  ]);
+  await drive(1);
+  await expect(drive(7)).rejects.toThrow(/after step 1.*compare returned false/s);
+  await expect(run.drive({ roles, compare: () => false })).rejects.toThrow(
+    'compare returned false',
+  );
 });
 
 test('a compare that runs after no step is named', async () => {
   const busy = await counterRun(0);
   expect(await warningsOf(() => busy.drive({ roles, compare: () => {} }))).toMatchInlineSnapshot(`
     [
-      "small, "counter: timer poll, sends nothing": compare ran after no step, because a timer was always due, such as poll of counter after step 1 (counter: timer poll fires). Only an exception fails the test, so it passes anyway. Start the timer with at least 1 tick, or model it as an action.",
+      "small, "counter: timer poll, sends nothing": compare ran after no step, because a timer was always due, such as poll of counter after step 1 (counter: timer poll fires). The test passes anyway. Start the timer with at least 1 tick, or model it as an action.",
     ]
   `);
 });
