@@ -12,12 +12,12 @@ export interface ExtremeDraw {
   readonly end: keyof typeof VALUES;
 }
 
-/** Further draws in one step usually make the characters of an id. */
+/** More draws in one step usually make the characters of an id, so only the first and the last of those are varied. */
 const MAX_DRAWS = 4;
 
 /** The alternatives to a step with this many draws. */
 export const extremesOf = (draws: number): readonly ExtremeDraw[] =>
-  Array.from({ length: Math.min(draws, MAX_DRAWS) }).flatMap((_, index) => [
+  (draws > MAX_DRAWS ? [0, draws - 1] : [...Array(draws).keys()]).flatMap((index) => [
     { index, end: 'low' },
     { index, end: 'high' },
   ]);
@@ -37,7 +37,7 @@ export class StepDraws {
 
   /**
    * The value of the next draw, if it is the extreme one.
-   * @param onUnexplored is called for a draw that is never extreme
+   * @param onUnexplored is called if the step has so many draws that some are never extreme
    */
   next(onUnexplored: () => void): number | undefined {
     const index = this.count++;

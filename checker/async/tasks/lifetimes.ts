@@ -12,7 +12,7 @@ export const COURSE_LENGTH = 8;
 const MAX_CHANGES = 4;
 
 /**
- * Bisects a lull. It yields times, receives the course of a request that begins then, and returns the first moments of each new course.
+ * Bisects a lull. It yields times, receives the course of a request that begins then, and returns the moments on both sides of each change.
  * @param likely such moments of other requests, which are tried first
  */
 export function* changesOfCourse(
@@ -21,19 +21,18 @@ export function* changesOfCourse(
 ): Generator<number, readonly number[], string> {
   const last = Math.min(next - 1, now + MONTH);
   if (last <= now) return [];
-  const guesses = likely.flatMap((time) => [time - 1, time]);
   const changes: number[] = [];
   const final = yield last;
-  for (let low = now; changes.length < MAX_CHANGES; ) {
+  for (let low = now; changes.length < 2 * MAX_CHANGES; ) {
     const course = low === last ? final : yield low;
     if (course === final) break;
     let high = last;
     while (high - low > 1) {
-      const time = guesses.find((one) => one > low && one < high) ?? Math.floor((low + high) / 2);
+      const time = likely.find((one) => one > low && one < high) ?? Math.floor((low + high) / 2);
       if ((yield time) === course) low = time;
       else high = time;
     }
-    changes.push(high);
+    changes.push(low, high);
     low = high;
   }
   return changes;

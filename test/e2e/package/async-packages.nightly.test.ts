@@ -71,15 +71,10 @@ describe('a resource of generic-pool survives drain and clear', () => {
 
 describe('p-debounce runs a call after its abort', () => {
   test('with Holds', () =>
-    expectViolation(
-      THIS_NODE,
-      'p-debounce.mts --set lateStart=1',
-      'no save begins after the abort',
-    ));
+    expectViolation(THIS_NODE, 'p-debounce.mts', 'no save begins after the abort'));
 
-  test('only with a late start, which a pass suggests', async () => {
-    const { code, text } = await check(THIS_NODE, 'p-debounce.mts');
-    expect(text).toContain('clock-stands-still: late starts');
+  test('only with a late start', async () => {
+    const { code, text } = await check(THIS_NODE, 'p-debounce.mts --set lateStart=0');
     expect(code, text).toBe(0);
   });
 

@@ -10,7 +10,9 @@ const LONGEST_WAIT = 400;
 interface HeldCall {
   readonly owner: string;
   readonly label: string;
-  release(): void;
+  readonly args: readonly unknown[];
+  /** Resolves when the call has taken effect. */
+  release(): Promise<unknown>;
 }
 
 type Calls = Readonly<Record<string, () => unknown>>;
@@ -23,23 +25,30 @@ class PlainRun {
   readonly #begun = new Set<string>();
   #held: readonly HeldCall[] = [];
 
-  constructor(program: Program) {
+  /** Whether the last step has waited for a timer, which has then fired. */
+  #hasWaited = false;
+
+  /** @param late the tasks that do not begin at once */
+  constructor(program: Program, late: (task: string) => boolean, redis: object | undefined) {
     this.#program = program;
-    this.world = program.world();
-    this.server = program.server?.(this.#clientsFor('server'), false);
+    this.world = { ...program.world(), ...(redis && { redis }) };
+    this.server = program.server?.(this.#clientsFor('server'), false, this.#ms);
+    for (const task of Object.keys(program.tasks ?? {})) if (!late(task)) void this.#begin(task);
   }
+
+  readonly #ms = (duration: number): number => Math.ceil(duration / (this.#program.speedUp ?? 1));
 
   #clientsFor(owner: string) {
     const clientOf = (name: string, fake: object) =>
       new Proxy(fake, {
         get:
           (_, method: string) =>
-          async (...args: unknown[]) => {
-            await new Promise<void>((release) => {
-              this.#held = [...this.#held, { owner, label: `${name}.${method}(`, release }];
-            });
-            return Reflect.apply(Reflect.get(fake, method), fake, args);
-          },
+          (...args: unknown[]) =>
+            new Promise((resolve) => {
+              const release = async () =>
+                resolve(await Reflect.apply(Reflect.get(fake, method), fake, args));
+              this.#held = [...this.#held, { owner, label: `${name}.${method}(`, args, release }];
+            }),
       });
     const entries = Object.entries(this.world).map(([name, fake]) => [name, clientOf(name, fake)]);
     return Object.fromEntries(entries);
@@ -48,7 +57,9 @@ class PlainRun {
   async #begin(name: string): Promise<void> {
     this.#begun.add(name);
     const task = this.#program.tasks?.[name];
-    const call = task ? task(this.#clientsFor(name), false) : (this.server as Calls)[name]?.();
+    const call = task
+      ? task(this.#clientsFor(name), false, this.#ms)
+      : (this.server as Calls)[name]?.();
     this.results[name] = await call;
   }
 
@@ -57,8 +68,11 @@ class PlainRun {
     const [, amount, unit] = /^(\d+) (ms|days) pass/.exec(words) ?? [];
     const [, timer] = /a (\d+) ms timer fires/.exec(words) ?? [];
     const [, request] = /^(\w+) begins/.exec(words) ?? [];
+    const length = amount ?? (this.#hasWaited ? undefined : timer);
+    this.#hasWaited = amount !== undefined;
     // A timer of the code was started earlier, so it fires before this one of the same length.
-    if (amount ?? timer) await sleep(unit === 'days' ? LONGEST_WAIT : Number(amount ?? timer) + 2);
+    if (length) await sleep(unit === 'days' ? LONGEST_WAIT : this.#ms(Number(length)) + 2);
+    else if (timer) await sleep(2);
     else if (request) void this.#begin(request);
     else await this.#release(owner, words);
     await settle();
@@ -66,19 +80,32 @@ class PlainRun {
 
   async #release(owner: string, words: string): Promise<void> {
     if (!this.server && !this.#begun.has(owner)) void this.#begin(owner);
-    const call = this.#held.find((one) => one.owner === owner && words.includes(one.label));
+    const calls = this.#held.filter((one) => one.owner === owner && words.includes(one.label));
+    // Of equal calls, the newest is the one that the code still waits for. Other values than strings may be scaled.
+    const call = calls.findLast(
+      ({ label, args: [first] }) =>
+        typeof first !== 'string' || words.includes(`${label}'${first}'`),
+    );
     if (call === undefined) throw new Error(`Node.js cannot take the step "${owner} ${words}".`);
     this.#held = this.#held.filter((other) => other !== call);
-    call.release();
+    await call.release();
   }
 }
 
-/** Whether the invariant of the broken program holds after these steps, each a task and the text that a trace gives it. */
-export async function isOkInNode(
-  program: Program,
-  steps: readonly (readonly [owner: string, words: string])[],
-): Promise<boolean> {
-  const run = new PlainRun(program);
+/** Each is a task and the text that a trace gives it. */
+type Steps = readonly (readonly [owner: string, words: string])[];
+
+export const stepsIn = (trace = ''): Steps =>
+  Array.from(trace.matchAll(/^ +\d+ {2}(\w*) +(.*)$/gm), ([, owner = '', words = '']) => [
+    owner,
+    words,
+  ]);
+
+/** Whether the invariant of the broken program holds after these steps. @param redis a client of a real server */
+export async function isOkInNode(program: Program, steps: Steps, redis?: object): Promise<boolean> {
+  const isLate = (task: string) =>
+    steps.some(([, words]) => words.split(' pass before ')[1]?.includes(task));
+  const run = new PlainRun(program, isLate, redis);
   for (const [owner, words] of steps) await run.take(owner, words);
   return program.isOk(run.world, run.results, Reflect.get(run.server ?? {}, 'shown'));
 }

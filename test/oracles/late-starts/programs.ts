@@ -15,7 +15,11 @@ export interface KeyStore {
   get(key: string): Promise<string | null>;
   del(key: string): Promise<unknown>;
   incr(key: string): Promise<number>;
+  pexpire(key: string, milliseconds: number): Promise<unknown>;
 }
+
+/** Scales a duration by the program's `speedUp`. */
+export type Milliseconds = (duration: number) => number;
 
 export interface Program<World = Readonly<Record<string, object>>> {
   /** The name of the property. */
@@ -23,18 +27,24 @@ export interface Program<World = Readonly<Record<string, object>>> {
   /** The fakes. Every program also gets `redis`. */
   world(): World;
   /** One server with its requests and getters, or else separate tasks. */
-  server?(world: World, isFixed: boolean): object;
+  server?(world: World, isFixed: boolean, ms: Milliseconds): object;
   readonly tasks?: Readonly<Record<string, Task<World>>>;
   readonly usesRedis?: true;
+  /** How many times faster its durations pass in plain Node.js. */
+  readonly speedUp?: number;
   /** The invariant. `shown` is the value of the server's getter of that name. */
   isOk(world: World, results: Results, shown: unknown): boolean;
 }
 
 type Task<World> = {
-  run(world: World & { readonly redis: KeyStore }, isFixed: boolean): Promise<unknown>;
+  run(
+    world: World & { readonly redis: KeyStore },
+    isFixed: boolean,
+    ms: Milliseconds,
+  ): Promise<unknown>;
 }['run'];
 
-const program = <World extends Readonly<Record<string, object>>>(
+export const program = <World extends Readonly<Record<string, object>>>(
   definition: Program<NoInfer<World>> & { world(): World },
 ): Program<World> => definition;
 

@@ -5,6 +5,7 @@ import type { KeyStore, Program } from './programs.ts';
 export interface Options {
   readonly isFixed: boolean;
   readonly set?: Readonly<Record<string, number>>;
+  readonly faults?: Readonly<Record<string, number>>;
   /** Whether the fakes are live, and not snapshotted. */
   readonly isLive?: boolean;
   /** A real Redis in place of `FakeRedis`, with a client for each task. */
@@ -14,19 +15,26 @@ export interface Options {
 type World = Readonly<Record<string, object>>;
 type Statuses = Readonly<Record<string, { readonly at?: string; readonly result?: unknown }>>;
 
+const unscaled = (duration: number) => duration;
+
 function tasksOf(program: Program, { isFixed, real }: Options) {
-  if (program.server) return { server: (world: World) => program.server?.(world, isFixed) };
+  if (program.server)
+    return { server: (world: World) => program.server?.(world, isFixed, unscaled) };
   const entries = Object.entries(program.tasks ?? {}).map(([name, task], index) => [
     name,
     (world: World) =>
-      task({ ...world, redis: (real?.clients[index] ?? world['redis']) as KeyStore }, isFixed),
+      task(
+        { ...world, redis: (real?.clients[index] ?? world['redis']) as KeyStore },
+        isFixed,
+        unscaled,
+      ),
   ]);
   return Object.fromEntries(entries);
 }
 
-/** Checks the invariant of a program. */
-export function checkProgram(program: Program, options: Options) {
-  const { isLive, real, set = {} } = options;
+/** The spec with the invariant of a program. */
+export function specOfProgram(program: Program, options: Options) {
+  const { isLive, real, faults } = options;
   const redis = () => real?.server ?? new FakeRedis();
   const world = () => ({ ...program.world(), ...(program.usesRedis && { redis: redis() }) });
   const definition = { name: 'program', tasks: tasksOf(program, options) };
@@ -41,5 +49,8 @@ export function checkProgram(program: Program, options: Options) {
     return program.isOk(state, results, program.server && statuses['shown']);
   };
   const properties = [invariant(program.about, (state) => isOk(state as World))];
-  return check(spec(model as never, { about: program.about, properties } as never), { set });
+  return spec(model as never, { about: program.about, properties, faults } as never);
 }
+
+export const checkProgram = (program: Program, options: Options) =>
+  check(specOfProgram(program, options), { set: options.set ?? {} });

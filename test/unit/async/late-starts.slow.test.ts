@@ -291,7 +291,7 @@ test('an interval that a request stops leaves liveness decided', async () => {
   });
   const leaving = spec(model, {
     about,
-    scopes: { late: { lateStart: 1, preemptions: 6 } },
+    scopes: { late: { slowCall: 0, preemptions: 6 } },
     properties: [
       eventually('the member leaves', ({ store }) => store.values['hasLeft'] === true, {
         fairness: weak(anyStep),

@@ -15,11 +15,10 @@ import { type ActiveProcess, effectOf } from './ready-events.ts';
  * behaviour. A timestamp that is only stored or returned makes no difference.
  */
 export function dependsOnDelay(process: Process, active: ActiveProcess): boolean {
+  // A wait may end just before any deadline. Asking in this order keeps the read set of code without a clock small.
+  if (process.usesClock && hasWaited(active)) return false;
   try {
-    // A wait may end just before any deadline.
-    return (
-      (changesEffects(process, active) || changesControlFlow(process, active)) && !hasWaited(active)
-    );
+    return changesEffects(process, active) || changesControlFlow(process, active);
   } catch (error) {
     // The later process does something that Holds rejects, or no longer fits its log.
     if (error instanceof ModelError) return true;

@@ -120,21 +120,23 @@ function lossSteps(
   const request = snapshot.requests.get(Number(id));
   if (request === undefined || !ready.event[1]) return [];
   const deliverError = (text: string, changes: Partial<ReadyEvent> = {}) =>
-    process.deliver(
+    process.deliverWithDraws(
       active,
       { ...ready, event: [id, NO_RESPONSE], describe: () => ready.describe() + text, ...changes },
       log.preemptions,
     );
   const lostResponse = deliverError(', but the response is lost');
-  if (ready.effect === undefined) return [lostResponse];
+  if (ready.effect === undefined) return lostResponse;
   const noEffect = { effect: {}, reads: undefined };
   const timedOut = deliverError(' times out on its way', noEffect);
   const entry = { task: process.name, incarnation: active.incarnation, id: Number(id), request };
   const hasDied = process.after(active, [id, NO_RESPONSE]).snapshot.uncaught !== undefined;
   return [
-    deliverError(' is lost', noEffect),
-    lostResponse,
-    ...(hasDied ? [] : [withTimedOut(state, timedOut, [...timedOutIn(state), entry])]),
+    ...deliverError(' is lost', noEffect),
+    ...lostResponse,
+    ...(hasDied ? [] : timedOut).map((step) =>
+      withTimedOut(state, step, [...timedOutIn(state), entry]),
+    ),
     ...resendSteps(active, request),
   ];
 }

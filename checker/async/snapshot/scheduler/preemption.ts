@@ -1,15 +1,20 @@
 /** Counts preemptions for async code with snapshotted fakes, whose search is bounded by their number in each process. */
 
+import { HIDDEN_FIELD } from '../../../language/values/json.ts';
 import { readyTimers } from '../../runtime/virtual-timers.ts';
-import { type ActiveProcess, parallelismOf, type ReadyEvent } from './ready-events.ts';
+import { type ActiveProcess, callId, parallelismOf, type ReadyEvent } from './ready-events.ts';
 
 /**
  * The events that need no preemption. The current call continues for as long as it can, and then any other call may. Within a call the
- * oldest event comes first, so a response that arrives before an older one counts as a preemption too.
+ * oldest event comes first, so a response that arrives before an older one counts as a preemption too. A slow call comes last.
  */
-export function withoutPreemption({ ready, snapshot }: ActiveProcess): ReadonlySet<ReadyEvent> {
+export function withoutPreemption(active: ActiveProcess): ReadonlySet<ReadyEvent> {
+  const { state, snapshot } = active;
+  const ready = active.ready.filter(({ isQueued }) => !isQueued);
+  const slow = ready.length > 1 ? state[HIDDEN_FIELD].slowPeriod?.calls : undefined;
+  const prompt = ready.filter(({ event: [id] }) => !slow?.includes(callId(active, id)));
   const oldest = new Map<string, ReadyEvent>();
-  for (const event of ready.filter(({ isQueued }) => !isQueued)) {
+  for (const event of prompt.length > 0 ? prompt : ready) {
     const other = oldest.get(event.call);
     if (other === undefined || event.age < other.age) oldest.set(event.call, event);
   }

@@ -37,7 +37,6 @@ export const batches = spec(
   inEveryOrder({ name: 'batshit', world: { api: new Api() }, tasks: { client } }),
   {
     about: 'two fetches and an abort',
-    faults: { lateStart: 1 },
     properties: [invariant('no fetch survives an abort', ({ client }) => !client.hasSurvived)],
   },
 );

@@ -17,6 +17,5 @@ function cache() {
 
 export const expiry = spec(inEveryOrder({ name: 'expiry-map', world: {}, tasks: { cache } }), {
   about: 'a key is set three times',
-  faults: { lateStart: 1 },
   properties: [invariant('no item expires early', ({ cache }) => cache.isLost?.result !== true)],
 });

@@ -1,4 +1,4 @@
-// Aborting the signal must cancel the calls that are still waiting. The bug needs `--set lateStart=1`.
+// Aborting the signal must cancel the calls that are still waiting. The bug needs a late start.
 import { inEveryOrder, invariant, reachable, spec } from 'holds';
 import pDebounce from 'p-debounce';
 

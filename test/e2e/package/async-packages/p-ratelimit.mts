@@ -26,6 +26,5 @@ function server() {
 
 export const limiter = spec(inEveryOrder({ name: 'p-ratelimit', world: {}, tasks: { server } }), {
   about: 'three calls that take longer than maxDelay',
-  faults: { lateStart: 1 },
   properties: [invariant('an idle limiter admits', ({ server }) => !server.wasRejectedWhileIdle)],
 });

@@ -20,6 +20,5 @@ function server() {
 
 export const sliding = spec(inEveryOrder({ name: 'ttlcache', world: {}, tasks: { server } }), {
   about: 'a cache with a sliding expiry',
-  faults: { lateStart: 1 },
   properties: [invariant('only items are disposed', ({ server }) => !server.hasPhantom)],
 });

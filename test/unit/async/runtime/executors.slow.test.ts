@@ -39,7 +39,8 @@ async function resultOf(form: string, { a, b = () => {} }: { a: Code; b?: Code }
           about: form,
           properties: [invariant('low', isLow)],
         }),
-    { set },
+    // The tests expect exact readings of the clock.
+    { set: { lateStart: 0, ...set } },
   );
   return counterexample?.text.replaceAll(/\s+/g, ' ') ?? outcome;
 }

@@ -1,9 +1,9 @@
 /**
- * Detects calls of a fake that the code treats as synchronous, because it never awaits their promise. The scheduler keeps those calls in
- * order.
+ * Detects calls of a fake that the code treats as synchronous, because it never awaits their promise. Such calls keep their
+ * order with snapshots, and are never slow.
  */
 
-import { memberAt } from '../../tasks/values/members.ts';
+import { memberAt } from './values/members.ts';
 
 /** Whether a method of a fake, which may be nested, is declared without `async`. */
 export function isPlainMethod(fake: object | undefined, method: string): boolean {
