@@ -11,6 +11,7 @@ import {
   type ModelExecution,
   statesOf,
 } from '../../search/trace/execution.ts';
+import { mayEndBeyond } from '../../search/trace/replay.ts';
 import {
   allStepsOf,
   countOtherDraws,
@@ -33,6 +34,7 @@ export function pathOfTrace(configuration: Configuration, trace: Trace): Explore
     [initials[start]],
     steps.map(({ transition }) => transition),
     (execution, index) => isSame(effectOf(traceStep(execution, index, undefined)), effects[index]),
+    mayEndBeyond(trace),
   );
   if ('obstacle' in executions || executions[0] === undefined) return undefined;
   const [choices, { length }] = [choicesOf(executions[0]), trace.steps];

@@ -108,8 +108,8 @@ function resultText(result: MutationResult): string {
   }
 }
 
-const violationText = ({ name, path }: PropertyResult): string =>
-  `"${name}", ${pluralise(path?.steps.length ?? 0, 'step')}`;
+const violationText = ({ name, path, exceeds }: PropertyResult): string =>
+  `"${name}", ${pluralise(path?.steps.length ?? 0, 'step')}${exceeds === undefined ? '' : ` (the last exceeds ${exceeds})`}`;
 
 function survivorText({ searched }: WideningResult['exhaustive']): string {
   // A search ends as `refused` if the model rejects its settings.

@@ -4,7 +4,7 @@
  */
 
 import { isDeepStrictEqual } from 'node:util';
-import type { FunctionFailed } from '../../language/errors.ts';
+import { type FunctionFailed, InternalError } from '../../language/errors.ts';
 import type { CompiledModel } from '../fast-engine/compiled-model.ts';
 import { endOf, type VectorTrace } from '../fast-engine/core/path.ts';
 import { withoutChecks } from '../fast-engine/memo/call-context.ts';
@@ -20,9 +20,6 @@ export interface FailingExecution {
   /** Whether a property throws on the last step. The trace then ends before that step. */
   readonly isInLastStep: boolean;
 }
-
-/** A sample does not wait longer for its timers, because each tick is replayed. */
-const MAX_TICKS = 1000;
 
 /** Builds traces, and remembers the first exception that it meets. */
 export class TraceBuilder {
@@ -52,17 +49,23 @@ export class TraceBuilder {
     return trace;
   }
 
-  /** Like `traceOf`, but continues until all timers are due, so that any step of the last local states can follow. */
-  traceUntilDue(execution: ConcreteExecution): VectorTrace | undefined {
+  /** Like `traceOf`, for a property. If a pruned step violates it, the trace continues until the timer of that step is due, if it has one. */
+  traceTo(property: number, execution: ConcreteExecution): VectorTrace | undefined {
     const trace = this.traceOf(execution);
-    if (trace === undefined) return undefined;
-    const due = this.#onceDue(endOf(trace));
+    if (trace === undefined || !execution.endsBeforePruned) return trace;
     const steps = [...trace.steps];
-    for (let state = endOf(trace); !isDeepStrictEqual(state, due); state = steps.at(-1)!.state) {
-      if (steps.length - trace.steps.length === MAX_TICKS) return trace;
+    for (let state = endOf(trace); ; state = steps.at(-1)!.state) {
+      const { failure } = this.#expand(state);
+      if (failure !== undefined) {
+        this.#failAfter({ ...trace, steps }, failure);
+        return undefined;
+      }
+      if (withoutChecks(() => this.#graph.prunedViolation(state, property)))
+        return { ...trace, steps, endsBeforePruned: true };
+      if (isDeepStrictEqual(state, this.#onceDue(state)))
+        throw new InternalError('no pruned step ends a counterexample');
       steps.push(this.#tickFrom(state));
     }
-    return { ...trace, steps };
   }
 
   /** Records that a function throws at the end of an execution. */

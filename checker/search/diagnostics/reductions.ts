@@ -9,7 +9,6 @@ import type { CheckResult } from '../engine/result.ts';
 export const reductionFindings = (results: readonly CheckResult[]): readonly Finding[] => [
   ...wrongSymmetry(results),
   ...sampledPurity(results),
-  ...sampledSymmetry(results),
 ];
 
 function wrongSymmetry(results: readonly CheckResult[]): readonly Finding[] {
@@ -42,21 +41,24 @@ function sampledPurity(results: readonly CheckResult[]): readonly Finding[] {
   ];
 }
 
-function sampledSymmetry(results: readonly CheckResult[]): readonly Finding[] {
+/** A pass rests on a sample of the states only if the user has asked for that. One of the permutations is all that a large group allows. */
+export function sampledSymmetry(results: readonly CheckResult[]): readonly Finding[] {
   const sampledReports = results.flatMap(({ complete, symmetry }) =>
     complete && symmetry !== false && !symmetry.isProven ? symmetry : [],
   );
   if (sampledReports.length === 0) return [];
   const areStatesSampled = sampledReports.some(({ sampled }) => sampled !== undefined);
+  const group = Math.max(...sampledReports.map((report) => report.group)).toLocaleString('en');
   return [
     {
       code: 'sampled-symmetry',
       subject: 'symmetry',
-      seen: `Symmetry was tested on a sample of the ${areStatesSampled ? 'states' : 'permutations'}.`,
+      seen: `Symmetry was tested on a sample of the ${areStatesSampled ? 'states' : `${group} permutations`}.`,
       why: 'A rare asymmetry could hide a violation.',
       remedy: areStatesSampled
-        ? "To test every state, add --symmetry prove, or symmetry: 'prove' in the library."
-        : 'A scope with fewer processes is tested in full.',
+        ? "To test every state, leave out --symmetry on, or symmetry: 'on' in the library."
+        : 'A scope with up to five interchangeable processes is tested in full, and --symmetry off needs no test.',
+      ...(results.some(({ trustsSymmetry }) => trustsSymmetry) && { isNote: true }),
     },
   ];
 }

@@ -132,6 +132,7 @@ function pathIn(configuration: Configuration, path: SearchPath): SearchPath | un
     initialExecutions(configuration).filter((start) => isAt(start, path.initial)),
     path.steps.map(({ transition }) => transition),
     (execution, index) => isAt(execution, path.steps[index]!.state),
+    path.loop === undefined,
   );
   return 'obstacle' in executions ? undefined : { ...path, ...searchPathOf(executions[0]!) };
 }

@@ -132,6 +132,7 @@ function chosen({ messages }: State): readonly ProcessId[] {
 
 export const fastPaxosSpec: Spec = spec(fastPaxos, {
   about: 'Fast Paxos as a TLA+ user writes it, with 144 permutations of acceptors and values',
+  accept: { 'sampled-symmetry': 'a benchmark with more permutations than can be tested' },
   properties: [
     invariant('at most one value is chosen', (state) => chosen(state).length <= 1),
     reachable('a value is chosen', (state) => chosen(state).length === 1),

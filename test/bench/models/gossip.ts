@@ -51,6 +51,7 @@ const gossip = system({
 
 export const gossipSpec: Spec = spec(gossip, {
   about: 'Six symmetric nodes spread a rumour through a set of messages, which the engine splits',
+  accept: { 'sampled-symmetry': 'a benchmark with more permutations than can be tested' },
   properties: [
     invariant('only informed nodes send', ({ informed, messages }) =>
       messages.every(({ from }) => informed.has(from)),

@@ -11,6 +11,8 @@ export const CHECKOUTS = {
 export interface PeerCase {
   /** The arguments of `npm run check`. */
   readonly holds: string;
+  /** Set if it uses symmetry. TLC trusts the declaration, so Holds also runs with `--symmetry on`, which only samples it. */
+  readonly isSymmetric?: true;
   /** The name of a `.tla` and a `.cfg` file. Files are taken from this folder, or else from `folder` in a checkout. */
   readonly tlc: {
     readonly module: string;
@@ -32,6 +34,7 @@ export const PEER_CASES: Readonly<Record<string, PeerCase>> = {
   },
   'symmetry: MongoDB reconfiguration': {
     holds: `${MODELS}/mongo-reconfig.ts --set servers=4 --set oplog=false`,
+    isSymmetric: true,
     tlc: { module: 'MongoReconfig' },
   },
   'liveness: round-robin lock': {
@@ -56,6 +59,7 @@ export const PEER_CASES: Readonly<Record<string, PeerCase>> = {
   },
   'many variables: checkpoint coordination': {
     holds: `${MODELS}/checkpoint.ts`,
+    isSymmetric: true,
     tlc: {
       module: 'MCCheckpointCoordination',
       checkout: 'examples',

@@ -1,7 +1,7 @@
 import { afterEach, describe, expect, test, vi } from 'vitest';
 import type { PeerCase } from './cases.ts';
 import { parseSpin, parseTlc, peersOf } from './checkers.ts';
-import { compareWithPeers, rowOf, type Search, summariseTlc } from './compare.ts';
+import { compareWithPeers, rowOf, rowsOf, type Search, summariseTlc } from './compare.ts';
 import { compareParallelSearches, parallelRowOf } from './parallel.ts';
 
 const TLC = `TLC2 Version 2026.04.29.135030 (rev: cc6b616)
@@ -53,6 +53,14 @@ describe('a case', () => {
     expect(rowOf('ring', [...runsOf('Holds', 4), ...runsOf('Spin', 1)], true)).toBe(
       '| ring | 1,234 | 4.0 s (wall 2.0 s), 2,300 MB |  | 1.0 s (wall 0.50 s), 2,300 MB |  |',
     );
+  });
+
+  test('has a second row if Holds has also sampled its symmetry', () => {
+    const runs = [...runsOf('Holds', 8), ...runsOf('--symmetry on', 4), ...runsOf('TLC', 40)];
+    expect(rowsOf('ring', runs)).toEqual([
+      '| ring | 1,234 | 8.0 s, 2,300 MB | 40 s, 2,300 MB |  | 5.0 |',
+      '| ring, with `--symmetry on` | 1,234 | 4.0 s, 2,300 MB | 40 s, 2,300 MB |  | 10 |',
+    ]);
   });
 
   test('fails if the counts differ', () => {

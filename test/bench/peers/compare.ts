@@ -9,6 +9,9 @@ import { type Peer, PeerError, type PeerPaths, peersOf } from './checkers.ts';
 
 const CHECKERS = ['Holds', 'TLC', 'Spin'];
 
+/** The option with which Holds only samples a symmetry, and the `checker` of such a run. */
+const SAMPLED = '--symmetry on';
+
 const HEADER = headerOf(['case'], ['states', ...CHECKERS, 'TLC ÷ Holds']);
 
 /** One run of a checker. */
@@ -20,7 +23,7 @@ export interface Search extends Usage {
 
 /** The checkers take turns, because the speed of a machine changes from minute to minute. */
 async function measureCase(
-  args: string,
+  { holds: args, isSymmetric }: PeerCase,
   peers: readonly Peer[],
   rounds: number,
 ): Promise<readonly Search[]> {
@@ -29,6 +32,10 @@ async function measureCase(
   for (let round = 0; round < rounds; round++) {
     const { report, ...usage } = await run(args);
     searches.push({ checker: 'Holds', states: report.states, ...usage });
+    if (isSymmetric) {
+      const { report, ...usage } = await run(`${args} ${SAMPLED}`);
+      searches.push({ checker: SAMPLED, states: report.states, ...usage });
+    }
     for (const peer of peers)
       if ('run' in peer) searches.push({ checker: peer.name, ...peer.run() });
   }
@@ -78,6 +85,20 @@ export function rowOf(name: string, searches: readonly Search[], showsWallTime =
   return lineOf([name, states.toLocaleString('en'), ...cells, ratio ? twoDigits(ratio) : '']);
 }
 
+/** The row of a case, and one more if Holds has also run with a sample of its symmetry. Both have the same runs of the peers. */
+export function rowsOf(
+  name: string,
+  searches: readonly Search[],
+  showsWallTime = false,
+): readonly string[] {
+  const row = rowOf(name, searches, showsWallTime);
+  if (usageOf(SAMPLED, searches) === undefined) return [row];
+  const sampled = searches
+    .filter(({ checker }) => checker !== 'Holds')
+    .map((search) => (search.checker === SAMPLED ? { ...search, checker: 'Holds' } : search));
+  return [row, rowOf(`${name}, with \`${SAMPLED}\``, sampled, showsWallTime)];
+}
+
 /** The median and range of TLC's ratio, unless TLC was skipped. */
 export function summariseTlc(cases: readonly (readonly Search[])[]): string | undefined {
   const ratios = cases.flatMap((searches) => tlcRatioOf(searches) ?? []);
@@ -94,7 +115,7 @@ export async function compareWithPeers(
 ): Promise<void> {
   const all = cases.map(([name, model]) => ({
     name,
-    args: model.holds,
+    model,
     peers: peersOf(model, options),
   }));
   const skips = all.flatMap(({ name, peers }) =>
@@ -115,10 +136,10 @@ export async function compareWithPeers(
   };
   const results: (readonly Search[])[] = [];
   emit(HEADER);
-  for (const { name, args, peers } of comparable) {
-    const searches = await measureCase(args, peers, rounds);
+  for (const { name, model, peers } of comparable) {
+    const searches = await measureCase(model, peers, rounds);
     results.push(searches);
-    emit(rowOf(name, searches, availableParallelism() > 1));
+    for (const row of rowsOf(name, searches, availableParallelism() > 1)) emit(row);
   }
   const summary = summariseTlc(results);
   if (summary) emit(`\n${summary}`);

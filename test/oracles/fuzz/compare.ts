@@ -1,11 +1,12 @@
 import { hasAnyNetwork } from '../../../checker/language/spec/any-network.ts';
-import { configure } from '../../../checker/language/spec/configuration.ts';
+import { type Configuration, configure } from '../../../checker/language/spec/configuration.ts';
 import { compareAnyNetwork } from './any-network/compare.ts';
 import { differencesOf } from './differences.ts';
 import type { Family } from './families.ts';
 import { Oracle } from './oracle.ts';
-import { createRandomSource } from './random-source.ts';
-import { drawThreads, drawTrial, drawWalks, runTrial, type Trial } from './trial.ts';
+import { forbiddingPrunedTargets } from './pruned-targets.ts';
+import { createRandomSource, type RandomSource } from './random-source.ts';
+import { drawResumed, drawThreads, drawTrial, drawWalks, runTrial, type Trial } from './trial.ts';
 
 /** One model in this many is also searched by random walks, or by several threads. */
 const WALKS_EVERY = 4;
@@ -17,8 +18,16 @@ const drawsFor = ({ trials }: Family, seed: number) => [
   ...(seed % THREADS_EVERY === 1 ? [drawThreads] : []),
 ];
 
+/** The searches with invariants about pruned steps. */
+const drawsBeyond = (seed: number) => [
+  drawTrial,
+  [drawResumed, drawThreads, drawWalks, drawTrial][seed % 4]!,
+];
+
+type Draw = (random: RandomSource, whole: Configuration, oracle: Oracle) => Trial;
+
 export interface Comparison {
-  /** The number of searches by the fast engine; 0 if the model was skipped because of its size. */
+  /** The number of searches by the fast engine with the drawn properties; 0 if the model was skipped because of its size. */
   readonly searches: number;
   /** The report on the first search that differs from the oracle, if one does. */
   readonly difference?: string;
@@ -47,14 +56,20 @@ export async function compare(family: Family, seed: number): Promise<Comparison>
     }
     const oracle = Oracle.of(configuration);
     if (oracle === undefined) return { searches };
-    for (const draw of drawsFor(family, seed)) {
-      trial = draw(random, configuration, oracle);
-      searches++;
-      const differences = differencesOf(trial, await runTrial(trial), oracle);
-      if (differences.length > 0)
-        return { searches, difference: report([...differences, ...settingsOf(trial)]) };
-    }
-    return { searches };
+    /** Returns the report on the first search that differs. */
+    const differenceIn = async (draws: readonly Draw[], whole: Configuration, expected: Oracle) => {
+      for (const draw of draws) {
+        trial = draw(random, whole, expected);
+        if (whole === configuration) searches++;
+        const differences = differencesOf(trial, await runTrial(trial), expected);
+        if (differences.length > 0) return report([...differences, ...settingsOf(trial)]);
+      }
+      return undefined;
+    };
+    let difference = await differenceIn(drawsFor(family, seed), configuration, oracle);
+    const beyond = forbiddingPrunedTargets(configuration, oracle, random);
+    if (beyond) difference ??= await differenceIn(drawsBeyond(seed), ...beyond);
+    return { searches, ...(difference && { difference }) };
   } catch (error) {
     const thrown = error instanceof Error ? (error.stack ?? error.message) : String(error);
     return { searches, difference: report([thrown, ...(trial ? settingsOf(trial) : [])]) };

@@ -8,6 +8,7 @@ import {
   transitionSystemOf,
 } from '../../../checker/search/semantics/configured-system.ts';
 import { reasonOf } from '../../../checker/search/semantics/evaluate-predicate.ts';
+import type { StateView } from '../../../checker/search/semantics/state-view.ts';
 import type {
   ModelState,
   TransitionSystem,
@@ -41,6 +42,9 @@ export class Oracle {
   readonly unreduced: ReferenceSearch;
   /** The verdict on each property, by name. A property is missing if its liveness graph is too large. */
   readonly verdicts = new Map<string, Verdict>();
+  /** The targets of all steps and of the pruned ones, as properties see them. */
+  readonly targets: readonly StateView[];
+  readonly prunedTargets: readonly StateView[];
   readonly #configuration: Configuration;
   readonly #system: TransitionSystem;
   #reduced: ReferenceSearch | undefined;
@@ -50,9 +54,14 @@ export class Oracle {
     const system = cached(transitionSystemOf(configuration));
     if (system.initial.some((state) => exceededBound(configuration, state, system.view(state))))
       return undefined;
-    const search = searchOf(configuration, system, system.key);
+    const targets = new Set<ModelState>();
+    const successors = (state: ModelState) => {
+      for (const { target } of system.successors(state)) targets.add(target);
+      return system.successors(state);
+    };
+    const search = searchOf(configuration, { ...system, successors }, system.key);
     return search && search.states >= MIN_STATES
-      ? new Oracle(configuration, system, search)
+      ? new Oracle(configuration, system, search, [...targets])
       : undefined;
   }
 
@@ -60,10 +69,15 @@ export class Oracle {
     configuration: Configuration,
     system: TransitionSystem,
     search: ReferenceSearch,
+    targets: readonly ModelState[],
   ) {
     this.#configuration = configuration;
     this.#system = system;
     this.unreduced = search;
+    this.targets = targets.map(system.view);
+    this.prunedTargets = targets
+      .filter((state) => exceededBound(configuration, state, system.view(state)))
+      .map(system.view);
     for (const [index, property] of configuration.properties.entries()) {
       const run = search.discoveries.get(index);
       if (isLiveness(property.kind)) this.#decideLiveness(property);
@@ -117,7 +131,11 @@ export class Oracle {
         );
       if (property.kind === 'deadlock-free' && !isDeadlock(system.successors(lastStateOf(run))))
         return false;
-      return reasonOf(property, finalInput(run)) !== undefined;
+      const input = finalInput(run);
+      const isPruned = exceededBound(configuration, lastStateOf(run), input.state) !== undefined;
+      if (isPruned && property.kind !== 'invariant' && property.kind !== 'step-invariant')
+        return false;
+      return reasonOf(property, input) !== undefined;
     });
   }
 }

@@ -30,11 +30,17 @@ export interface Trial {
   readonly disk?: { readonly maxFingerprints: number; readonly crashAt?: number };
 }
 
-export function drawTrial(random: RandomSource, whole: Configuration, oracle: Oracle): Trial {
+/** @param diskRarity one search in this many is on disk, unless it has liveness */
+export function drawTrial(
+  random: RandomSource,
+  whole: Configuration,
+  oracle: Oracle,
+  diskRarity = 12,
+): Trial {
   const { below, oneIn, pick } = random;
   const configuration = { ...whole, properties: drawProperties(random, whole, oracle) };
   const hasLiveness = configuration.properties.some(({ kind }) => isLiveness(kind));
-  const isOnDisk = !hasLiveness && oneIn(12);
+  const isOnDisk = !hasLiveness && oneIn(diskRarity);
   const options: SearchOptions = {
     engine: pick('auto', 'auto', 'fast', 'plain', 'plain'),
     strategy: !isOnDisk && oneIn(6) ? 'dfs' : 'bfs',
@@ -49,6 +55,12 @@ export function drawTrial(random: RandomSource, whole: Configuration, oracle: Or
   };
   const sizeLimits = oneIn(4) ? {} : drawSizeLimits(random, oracle.unreduced.states);
   return { configuration, options, sizeLimits, ...(isOnDisk && { disk }) };
+}
+
+/** A search on disk that crashes and resumes. */
+export function drawResumed(random: RandomSource, whole: Configuration, oracle: Oracle): Trial {
+  const trial = drawTrial(random, whole, oracle, 1);
+  return { ...trial, disk: { ...trial.disk!, crashAt: 2 + random.below(10) } };
 }
 
 /**

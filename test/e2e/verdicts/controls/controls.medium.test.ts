@@ -39,7 +39,7 @@ test.each([
 test.each([tableOfNumbers, typeInvariantRepeatsBound])(
   'the invariant of $name is false beyond a bound',
   async (subject) => {
-    await expectVerdict(subject, 'UNTESTED');
+    expect(await expectVerdict(subject, 'VIOLATED')).toContain('The last step exceeds the bound');
   },
 );
 

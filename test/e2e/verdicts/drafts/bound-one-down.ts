@@ -20,16 +20,20 @@ const mirror = system({
     ),
 });
 
-const mirrorWith = (accept = {}) =>
+const failed = ({ hasData }: { hasData: boolean[] }) => hasData.filter((one) => !one).length;
+
+const mirrorTolerating = (failures: number) =>
   spec(mirror, {
     about: 'a mirror survives one failure at a time',
-    bounds: { failed: atMostOverall(1, ({ hasData }) => hasData.filter((one) => !one).length) },
-    properties: [invariant('the data survives', ({ hasData }) => hasData.includes(true))],
-    accept,
+    bounds: { failed: atMostOverall(1, failed) },
+    properties: [
+      invariant(
+        'the data survives',
+        (state) => failed(state) > failures || state.hasData.includes(true),
+      ),
+    ],
   });
 
-export const mirrorSpec = mirrorWith();
+export const mirrorSpec = mirrorTolerating(Infinity);
 
-export const toleratedMirrorSpec = mirrorWith({
-  'bound-hides-violation: the data survives': 'one disk fails at a time',
-});
+export const mirrorWithPremiseSpec = mirrorTolerating(1);

@@ -1,149 +1,117 @@
 // A bound that prunes the very step which violates an invariant.
 
-import { expect, test } from 'vitest';
+import { mkdtempSync, rmSync } from 'node:fs';
+import { tmpdir } from 'node:os';
+import { join } from 'node:path';
+import { expect, onTestFinished, test } from 'vitest';
 import { check } from '../../../../checker/commands/library/check.ts';
-import {
-  atMost,
-  atMostOverall,
-  each,
-  eachStep,
-  invariant,
-  type Spec,
-  spec,
-  stepInvariant,
-  vocabulary,
-} from '../../../../checker/index.ts';
-import { checkCommand } from '../../../unit/commands/cli/fake-io.ts';
-import { jsonOf } from '../evidence/report.ts';
+import { configure } from '../../../../checker/language/spec/configuration.ts';
+import { pathOfTrace } from '../../../../checker/output/explorer/path-of-trace.ts';
+import { PathReplayer } from '../../../../checker/output/explorer/replayed-path.ts';
+import { traceToSave } from '../../../../checker/output/explorer/trace-of-path.ts';
+import { checkCommand, run } from '../../../unit/commands/cli/fake-io.ts';
+import { checkInTurns } from '../../../unit/search/parallel/simulated-threads.ts';
+import { expectVerdict } from '../expect-verdict.ts';
+import { filesSpec } from './bound-equals-the-limit.ts';
+import { firstWorkerSpec } from './bound-hides-an-asymmetry.ts';
 import { paySpec } from './bound-hides-the-violation.ts';
+import { lateLossSpec } from './bound-in-any-network.ts';
 import { ledgerSpec } from './bound-ledger-duplicate.ts';
-import { mirrorSpec, toleratedMirrorSpec } from './bound-one-down.ts';
+import { mirrorSpec, mirrorWithPremiseSpec } from './bound-one-down.ts';
 import { poolSpec } from './bound-pool-overflow.ts';
+import { journalSpec } from './bound-prunes-harmless-first.ts';
 import { retrySpec } from './bound-retry-budget.ts';
 import { windowSpec } from './bound-send-window.ts';
 import { electionSpec } from './bound-two-leaders.ts';
 
-const CODE = 'bound-hides-violation';
+test.each([
+  ['charges ≤ 1', paySpec],
+  ['entries ≤ 5', ledgerSpec],
+  ['open ≤ 6', poolSpec],
+  ['attempts ≤ 3', retrySpec],
+  ['inFlight ≤ 2', windowSpec],
+  ['leaders ≤ 1', electionSpec],
+  ['files ≤ 2', filesSpec],
+  ['entries ≤ 4', journalSpec],
+  ['retries ≤ 1', lateLossSpec],
+])('a violation one step beyond %s is reported with that bound', async (bound, subject) => {
+  const text = await expectVerdict(subject, 'VIOLATED');
+  expect(text).toContain(`The last step exceeds the bound ${bound}, which only limits the search.`);
+});
 
-async function warningsOf(subject: Spec, options: Parameters<typeof check>[1] = {}) {
-  const { diagnostics } = await check(subject, options);
-  return diagnostics.filter(({ code }) => code === CODE);
-}
+// The first is a protocol whose steps the kernel prunes, and the second a state-machine model.
+const SUBJECTS = [windowSpec, journalSpec];
 
 test.each([
-  ['charges', 2, paySpec],
-  ['entries', 6, ledgerSpec],
-  ['open', 7, poolSpec],
-  ['attempts', 4, retrySpec],
-  ['inFlight', 3, windowSpec],
-  ['leaders', 2, electionSpec],
-])(
-  'the warning says that %s must be %i, which shows the violation',
-  async (bound, size, subject) => {
-    const { name } = subject.properties[0]!;
-    const { code, text } = await checkCommand(subject, '--strict');
-    expect(text).toContain(
-      `The bound ${bound} ≤ ${size - 1} prunes a step that violates "${name}"`,
-    );
-    expect(text).toContain(`To see the counterexample, raise ${bound} to ${size},`);
-    expect(code).toBe(1);
-    expect((await check(subject, { set: { [bound]: size } })).counterexample?.property).toBe(name);
+  ['--engine=reference'],
+  ['--strategy=dfs'],
+  ['--strategy=guided'],
+  ['--strategy=random'],
+  ['--symmetry=off'],
+])('%s finds it, and its trace is as short as that of the default', async (option) => {
+  for (const subject of SUBJECTS) {
+    const { counterexample } = await check(subject);
+    const { out } = await checkCommand(subject, option, '--format=json');
+    const [{ exceeds, trace }] = JSON.parse(out).properties;
+    expect(exceeds).toBe(counterexample!.trace.property.exceeds);
+    expect(trace.steps).toHaveLength(counterexample!.trace.steps.length);
+  }
+});
+
+test.each(SUBJECTS)('a parallel search and one on disk find it in $name', async (subject) => {
+  const options = { strategy: 'bfs', seed: 1, limits: {}, threads: 2 } as const;
+  const [{ status, exceeds } = {}] = (await checkInTurns(configure(subject), options)).properties;
+  expect([status, exceeds]).toEqual(['violated', expect.stringContaining('≤')]);
+  const folder = mkdtempSync(join(tmpdir(), 'holds-bounds-'));
+  onTestFinished(() => rmSync(folder, { recursive: true }));
+  const { text } = await checkCommand(subject, '--disk', folder);
+  expect(text).toContain(`exceeds the bound ${exceeds}`);
+});
+
+test.each([windowSpec, journalSpec, lateLossSpec])(
+  'the saved trace of $name names the bound, and replays',
+  async (subject) => {
+    const { files } = await checkCommand(subject);
+    const [file = '', json = ''] = [...files].find(([path]) => path.endsWith('.json'))!;
+    const verdict = `one step beyond the bound ${JSON.parse(json).property.exceeds}`;
+    expect(files.get(file.replace(/json$/, 'dot'))).toContain(verdict);
+    const { code, out } = await run(['replay', file], [subject], { files });
+    expect([code, out.replaceAll(/\s+/g, ' ')]).toEqual([0, expect.stringContaining(verdict)]);
   },
 );
 
-test.each([{ engine: 'reference' }, { strategy: 'dfs' }] as const)(
-  'a bound that prunes in few states is found with %j',
-  async (options) => {
-    expect(await warningsOf(electionSpec, options)).toHaveLength(1);
+test.each([windowSpec, journalSpec])('--from a trace of $name finds it again', async (subject) => {
+  const { trace } = (await check(subject)).counterexample!;
+  for (const steps of [trace.steps, trace.steps.slice(0, -2)]) {
+    const { counterexample } = await check(subject, { from: { ...trace, steps } });
+    expect(counterexample?.trace.property).toEqual(trace.property);
+  }
+});
+
+test.each([windowSpec, journalSpec])(
+  'the explorer opens the trace of $name, goes no further, and saves it',
+  async (subject) => {
+    const { trace } = (await check(subject)).counterexample!;
+    const path = pathOfTrace(configure(subject), trace)!;
+    const replayed = new PathReplayer([subject]).replay(path);
+    if (typeof replayed === 'string') throw new Error(replayed);
+    expect(replayed.nodes).toHaveLength(trace.steps.length + 1);
+    expect(replayed.nodes.at(-1)!.enabled).toEqual([]);
+    expect(traceToSave(replayed, path).property).toEqual(trace.property);
   },
 );
 
-test('a bound that states an assumption can accept the warning', async () => {
-  expect(await jsonOf(mirrorSpec)).toMatchObject({
-    code: 0,
-    warnings: [`${CODE}: the data survives`],
-  });
-  expect(await jsonOf(toleratedMirrorSpec, '--strict')).toMatchObject({ code: 0, warnings: [] });
+test('an assumption is a premise of the invariant', async () => {
+  await expectVerdict(mirrorSpec, 'VIOLATED');
+  await expectVerdict(mirrorWithPremiseSpec, 'HOLDS');
 });
 
-const { role, protocol, step, start } = vocabulary<never, 'client', 'retry'>();
-
-/** It pays whenever its timer fires. */
-const client = role({
-  initial: () => step({ tries: 0, spent: 0 }, start('retry', 3)),
-  timers: {
-    retry: ({ tries, spent }) => step({ tries: tries + 1, spent: spent + 50 }, start('retry', 3)),
-  },
-});
-const model = protocol({ name: 'retries', roles: () => ({ client: { count: 1, role: client } }) });
-const about = 'a client gives up in time';
-
-const paying = (scopes = {}) =>
-  spec(model, {
-    about,
-    scopes,
-    bounds: {
-      tries: atMost(2, 'client', ({ tries }) => tries),
-      spent: atMost(100, 'client', ({ spent }) => spent),
-    },
-    properties: [
-      stepInvariant(
-        'is cheap',
-        eachStep('client', (_, { spent }) => spent < 120),
-      ),
-    ],
+test('an invariant that is asymmetric only beyond a bound is rejected', async () => {
+  const message = 'treats worker-1 and worker-2 differently';
+  expect(await checkCommand(firstWorkerSpec)).toMatchObject({
+    code: 2,
+    text: expect.stringContaining(message),
   });
-
-test.each(['unordered', 'any'])(
-  'a step may need two bounds raised, with network=%s',
-  async (network) => {
-    const [warning] = await warningsOf(paying(), { set: { network } });
-    expect(warning?.seen).toContain('The bounds tries ≤ 2 and spent ≤ 100 prune a step');
-    expect(warning?.remedy).toContain('raise tries to 3 and spent to 150,');
-    const set = { network, tries: 3, spent: 150 };
-    expect((await check(paying(), { set })).outcome).toBe('violated');
-  },
-);
-
-test('a bound on whole states is found with network=any', async () => {
-  const subject = spec(model, {
-    about,
-    network: 'any',
-    bounds: { eager: atMostOverall(0, ({ client }) => client.count(({ tries }) => tries > 2)) },
-    properties: [
-      invariant(
-        'gives up',
-        each('client', ({ tries }) => tries <= 2),
-      ),
-    ],
-  });
-  expect(await warningsOf(subject)).toHaveLength(1);
-});
-
-test('the warning names its scope, and is dropped if another one shows the violation', async () => {
-  const [warning] = await warningsOf(paying({ small: { tries: 1 }, usual: {} }));
-  expect(warning?.seen).toContain("In the scope 'usual', the bounds");
-  const shown = paying({ usual: {}, large: { tries: 3, spent: 150 } });
-  expect((await check(shown)).outcome).toBe('violated');
-  expect(await warningsOf(shown)).toEqual([]);
-});
-
-test('an invariant gets no warning if it throws beyond the bounds, or the search skips it', async () => {
-  const subject = spec(model, {
-    about,
-    bounds: { tries: atMost(2, 'client', ({ tries }) => tries) },
-    properties: [
-      invariant(
-        'throws',
-        each('client', ({ tries }) => ['a', 'b', 'c'][tries]!.length > 0),
-      ),
-      invariant(
-        'reads the network',
-        ({ client }, { inFlight }) =>
-          inFlight.size === 0 && client.every(({ tries }) => tries <= 2),
-      ),
-    ],
-  });
-  expect((await warningsOf(subject)).map(({ subject }) => subject)).toEqual(['reads the network']);
-  expect(await warningsOf(subject, { set: { network: 'any' } })).toEqual([]);
+  await expect(check(firstWorkerSpec)).rejects.toThrow(message);
+  expect((await check(firstWorkerSpec, { symmetry: 'off' })).verdict).toBe('VIOLATED');
 });

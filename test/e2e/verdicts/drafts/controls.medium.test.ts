@@ -3,7 +3,6 @@
 import { expect, test } from 'vitest';
 import { check } from '../../../../checker/commands/library/check.ts';
 import { checkCommand } from '../../../unit/commands/cli/fake-io.ts';
-import { mirrorSpec } from './bound-one-down.ts';
 import { checkpoints } from './pointer-not-durable.ts';
 import { poolSpec } from './variant-blocks-a-witness.ts';
 
@@ -20,8 +19,4 @@ test('a variant that blocks a witness in every scope is caught, although it also
   expect(text).not.toContain('NOT as expected');
   expect((await checkCommand(poolSpec, '--all', '--update')).code).toBe(0);
   expect((await checkCommand(poolSpec, '--strict')).text).toContain('1 planted bug caught');
-});
-
-test('a bound that states an assumption holds', async () => {
-  expect((await checkCommand(mirrorSpec)).code).toBe(0);
 });

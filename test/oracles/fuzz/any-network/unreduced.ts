@@ -20,7 +20,10 @@ import {
 } from '../../../../checker/search/semantics/protocol-state.ts';
 import { protocolSystem } from '../../../../checker/search/semantics/protocol-system.ts';
 import { attemptedStep } from '../../../../checker/search/semantics/transition.ts';
-import type { Successor } from '../../../../checker/search/semantics/transition-system.ts';
+import type {
+  Successor,
+  TransitionSystem,
+} from '../../../../checker/search/semantics/transition-system.ts';
 import { derivable } from '../../../unit/language/model/adversary/naive-search.ts';
 
 interface ProcessView {
@@ -46,8 +49,13 @@ export const viewOf = (
 export interface Unreduced {
   readonly views: ReadonlySet<string>;
   readonly viewsWithStatus: ReadonlySet<string>;
-  /** The names of the properties that are violated or witnessed. */
+  /** The names of the properties that are violated or witnessed. A pruned step can violate one, but is no witness. */
   readonly decided: ReadonlySet<string>;
+  /** The same without the pruned steps. */
+  readonly decidedWithin: ReadonlySet<string>;
+  /** The states without their messages, and the targets of the pruned steps. */
+  readonly cores: readonly ProtocolState[];
+  readonly prunedTargets: readonly ProtocolState[];
   /** For each state apart from its messages, the last set of messages that the search has found with it. */
   fullStates(): readonly ProtocolState[];
 }
@@ -157,12 +165,51 @@ function messageSets(model: ProtocolInstance) {
 }
 
 /** The names of the properties that a state or a step violates or witnesses. */
-const decidedAt = ({ properties }: Configuration, moment: PredicateInput): readonly string[] =>
+const decidedAt = (
+  properties: Configuration['properties'],
+  moment: PredicateInput,
+): readonly string[] =>
   properties.flatMap(({ name, kind, predicate }) =>
     [...casesOf(predicate, moment)].some(({ verdict }) => (verdict === true) === isWitness(kind))
       ? name
       : [],
   );
+
+/** Collects what the states and steps of a search show. */
+function recorderOf(configuration: Configuration, system: TransitionSystem<ProtocolState>) {
+  const { properties } = configuration;
+  const invariants = properties.filter(({ kind }) => !isWitness(kind));
+  const found = {
+    views: new Set<string>(),
+    viewsWithStatus: new Set<string>(),
+    decided: new Set<string>(),
+    decidedWithin: new Set<string>(),
+    cores: [] as ProtocolState[],
+    prunedTargets: [] as ProtocolState[],
+  };
+  const evaluate = (moment: PredicateInput, isPruned: boolean) => {
+    for (const name of decidedAt(isPruned ? invariants : properties, moment)) {
+      found.decided.add(name);
+      if (!isPruned) found.decidedWithin.add(name);
+    }
+  };
+  const addState = (state: ProtocolState) => {
+    found.cores.push(state);
+    found.views.add(viewOf(state.processes, state.history, false));
+    found.viewsWithStatus.add(viewOf(state.processes, state.history, true));
+    evaluate({ state: system.view(state) }, false);
+  };
+  /** Returns whether the step is within the bounds. */
+  const addStep = (before: ProtocolState, { target, step }: Successor<ProtocolState>) => {
+    const state = system.view(target);
+    const isPruned = exceededBound(configuration, target, state) !== undefined;
+    if (isPruned) found.prunedTargets.push(target);
+    if (isPruned || step !== undefined)
+      evaluate({ state, before: system.view(before), step }, isPruned);
+    return !isPruned;
+  };
+  return { found, addState, addStep };
+}
 
 /** Returns undefined if there are more than `maxCores` states apart from their messages, or many times as many with them. */
 export function unreducedSearch(
@@ -172,32 +219,23 @@ export function unreducedSearch(
   const { model } = configuration;
   if (model.kind !== 'protocol') throw new Error('only a protocol has a network');
   const { system, receiving } = systemsOf(model, configuration);
-  const views = new Set<string>();
-  const viewsWithStatus = new Set<string>();
-  const decided = new Set<string>();
+  const record = recorderOf(configuration, system);
   const { messages, maskOf, deliverableIn } = messageSets(model);
   const cores = new Map<string, Core>();
 
-  const evaluate = (moment: PredicateInput) => {
-    for (const name of decidedAt(configuration, moment)) decided.add(name);
-  };
   const coreOf = (whole: ProtocolState): Core => {
     const key = coreKeyOf(whole);
     if (!cores.has(key)) {
       const state = toStateValue(withMessage(whole, -1));
       cores.set(key, { id: cores.size, state, steps: new Map() });
-      views.add(viewOf(state.processes, state.history, false));
-      viewsWithStatus.add(viewOf(state.processes, state.history, true));
-      evaluate({ state: system.view(state) });
+      record.addState(state);
     }
     return cores.get(key)!;
   };
-  const take = ({ target, step, sent = [] }: Successor<ProtocolState>, before: ProtocolState) => {
-    const view = system.view(target);
-    if (exceededBound(configuration, target, view) !== undefined) return [];
-    if (step !== undefined) evaluate({ state: view, before: system.view(before), step });
-    return [{ core: coreOf(target), sent: maskOf(sent) }];
-  };
+  const take = (step: Successor<ProtocolState>, before: ProtocolState) =>
+    record.addStep(before, step)
+      ? [{ core: coreOf(step.target), sent: maskOf(step.sent ?? []) }]
+      : [];
   const stepsOf = ({ state, steps }: Core, message: number) => {
     if (!steps.has(message)) {
       const envelope = messages[message];
@@ -236,5 +274,5 @@ export function unreducedSearch(
         deliverableIn(sent).map((message) => messages[message]!),
       ),
     );
-  return { views, viewsWithStatus, decided, fullStates };
+  return { ...record.found, fullStates };
 }

@@ -26,6 +26,7 @@ import {
   type Plan,
   type Reaction,
   react,
+  sizeOf,
   sumOf,
 } from './plan.ts';
 
@@ -34,6 +35,9 @@ type Subject = ProtocolSubject<{ node: Local }, undefined>;
 const { role, protocol, step, send, start } = vocabulary<{ kind: 'm' | 'n' }, 'node', 't'>();
 const LocalRecord = Record(EMPTY, 'Local');
 const MAX_STATES = 150;
+const ALL_LOCALS = [0, 1, 2].flatMap((a) =>
+  [0, 1, 2].flatMap((b) => [0, 1, 2].map((c): Local => ({ a, b, c }))),
+);
 
 function roleOf(plan: Plan) {
   const stored = (local: Local): Local => (plan.isRecord ? LocalRecord(local) : local);
@@ -74,7 +78,7 @@ function specOf(plan: Plan): Spec {
     writeOrder: { node: plan.order },
     bounds: {
       inFlight: messagesInFlight(plan.bounds.inFlight),
-      each: atMost(plan.bounds.each, 'node', sumOf),
+      each: atMost(plan.bounds.each, 'node', (local) => sizeOf(plan, local)),
       overall: atMostOverall(plan.bounds.overall, ({ node }) =>
         node.reduce((sum, local) => sum + sumOf(local), 0),
       ),
@@ -95,7 +99,8 @@ export const diskFaults = (random: RandomSource): Spec => specOf(drawPlan(random
  * @returns false if the protocol was skipped, because it is too large or no disk fault happens in it
  */
 export async function compareWithNaive(random: RandomSource): Promise<boolean> {
-  const plan = drawPlan(random);
+  // Few local states occur only after a pruned torn write, so each gets an invariant.
+  const plan = { ...drawPlan(random), forbidden: ALL_LOCALS };
   const expected = naiveSearch(plan, MAX_STATES);
   if (expected === undefined || expected.tornWrites + expected.diskLosses === 0) return false;
   const { states, transitions, actions, decisions } = await fastEngine.explore(

@@ -7,6 +7,7 @@ import {
   type Plan,
   type Reaction,
   react,
+  sizeOf,
   sumOf,
 } from './plan.ts';
 
@@ -38,11 +39,13 @@ function changed(state: State, self: number, change: (me: Process, copy: State) 
   return copy;
 }
 
-function isAllowed({ bounds }: Plan, { processes, budget }: State): boolean {
+const isWithinBudget = ({ budget }: State): boolean => Math.min(...Object.values(budget)) >= 0;
+
+function isWithinBounds(plan: Plan, { processes }: State): boolean {
+  const { bounds } = plan;
   const sums = processes.map(({ local }) => sumOf(local));
   return (
-    Math.min(...Object.values(budget)) >= 0 &&
-    Math.max(...sums) <= bounds.each &&
+    processes.every(({ local }) => sizeOf(plan, local) <= bounds.each) &&
     sums.reduce((a, b) => a + b) <= bounds.overall &&
     processes.flatMap(({ inbox }) => inbox).length <= bounds.inFlight
   );
@@ -120,7 +123,7 @@ function disksOnTheWay(plan: Plan, disk: Local, goal: Local): readonly Local[] {
     .flatMap((next) => [next, ...disksOnTheWay(plan, next, goal)]);
 }
 
-/** A step and its torn writes. @param started the state without the message or timer that causes it */
+/** A step and, unless a bound prunes it, its torn writes. @param started the state without the message or timer that causes it */
 function attempts(
   plan: Plan,
   before: Process,
@@ -130,7 +133,7 @@ function attempts(
   isLost = false,
 ): readonly Move[] {
   const finished = run(started, self, reaction, isLost);
-  if (!isAllowed(plan, finished)) return [];
+  if (!isWithinBounds(plan, finished)) return [['step', finished]];
   const after = finished.processes[self]!;
   const disks = new Map(
     disksOnTheWay(plan, before.local, after.local).map((disk) => [JSON.stringify(disk), disk]),
@@ -190,17 +193,21 @@ export function naiveSearch(plan: Plan, maxStates: number) {
   const initial: State = { processes: Array(plan.processes).fill(start), budget: plan.budget };
   const visited = new Map([[keyOf(plan, initial), { state: initial, depth: 0 }]]);
   const taken: Move[0][] = [];
+  /** The states on which the invariants are evaluated, with the targets of pruned steps, in the order of their depths. */
+  const checked = [...visited.values()];
   for (const { state, depth } of visited.values()) {
     if (visited.size > maxStates) return undefined;
     for (const [name, target] of state.processes.flatMap((_, self) => movesOf(plan, state, self))) {
-      if (!isAllowed(plan, target)) continue;
+      if (!isWithinBudget(target)) continue;
+      checked.push({ state: target, depth: depth + 1 });
+      if (!isWithinBounds(plan, target)) continue;
       taken.push(name);
       const key = keyOf(plan, target);
       if (!visited.has(key)) visited.set(key, { state: target, depth: depth + 1 });
     }
   }
   const distanceTo = (bad: Local) =>
-    [...visited.values()].find(({ state }) =>
+    checked.find(({ state }) =>
       state.processes.some(({ local }) => FIELDS.every((field) => local[field] === bad[field])),
     )?.depth;
   return {

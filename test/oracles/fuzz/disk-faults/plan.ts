@@ -20,6 +20,10 @@ export const sumOf = ({ a, b, c }: Local): number => a + b + c;
 export const react = ({ guard, writes }: Reaction, local: Local): Local | undefined =>
   local[guard] === 0 ? { ...local, ...writes, [guard]: 1 } : undefined;
 
+/** The measure of the bound on each process. */
+export const sizeOf = ({ isSkewed }: Plan, local: Local): number =>
+  isSkewed && local.a > local.b ? 9 : sumOf(local);
+
 export type Plan = ReturnType<typeof drawPlan>;
 
 export function drawPlan({ below, oneIn, pick }: RandomSource) {
@@ -54,5 +58,7 @@ export function drawPlan({ below, oneIn, pick }: RandomSource) {
     bounds: { inFlight: pick(1, 2), each: pick(2, 3, 6), overall: pick(2, 3, 12) },
     /** Each gives an invariant: no process has this local state. */
     forbidden: times(4, (): Local => ({ a: below(2), b: below(2), c: pick(0, 0, 1, 2) })),
+    /** Whether the bound on each process also prunes `a > b`, which a torn write may bring about although its step does not. */
+    isSkewed: oneIn(3),
   };
 }

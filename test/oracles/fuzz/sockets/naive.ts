@@ -91,15 +91,16 @@ class Simulator {
     return JSON.stringify([world.values, hosts, world.left]);
   }
 
+  /** Includes those that the bound prunes. */
   moves(before: World): Move[] {
     const ofHosts = this.#ids.flatMap((self) => [
       ...this.#ids.flatMap((peer) => this.#channelFaults(before, self, peer)),
       ...(before.down.includes(self) ? this.#whileDown(before, self) : this.#whileUp(before, self)),
     ]);
-    return [...this.#breaks(before), ...ofHosts].filter(({ world }) => this.#fits(world));
+    return [...this.#breaks(before), ...ofHosts];
   }
 
-  #fits(world: World): boolean {
+  fits(world: World): boolean {
     return this.#plan.isMerged || world.packets.length <= this.#plan.inFlight;
   }
 
@@ -173,7 +174,7 @@ class Simulator {
         effect &&
         effect.next !== value &&
         this.#outputsOf(self, effect, back).some(({ kind }) => kind !== 'close');
-      if (!(mayCrash && writesAndSends && this.#fits(world))) return [done];
+      if (!(mayCrash && writesAndSends && this.fits(world))) return [done];
       const begun = changed(before, undefined, begin);
       return [done, ...this.#crashes(begun, ['tornWrite', 'crash'], self, effect.next)];
     });
@@ -253,7 +254,7 @@ export interface NaiveResult {
   readonly states: number;
   /** The tags of each transition. */
   readonly transitions: readonly (readonly Tag[])[];
-  /** The fewest steps to each `VALUE_OF_AN_A VALUE_OF_B DOES_B_AWAIT_A_NOTICE`. */
+  /** The fewest steps to each `VALUE_OF_AN_A VALUE_OF_B DOES_B_AWAIT_A_NOTICE`, of which the bound may prune the last. */
   readonly depths: ReadonlyMap<string, number>;
 }
 
@@ -264,15 +265,20 @@ export function naiveSearch(plan: Plan, maxStates: number): NaiveResult | undefi
   const found = new Map([[simulator.keyOf(initial), { world: initial, depth: 0 }]]);
   const transitions: (readonly Tag[])[] = [];
   const depths = new Map<string, number>();
-  for (const { world, depth } of found.values()) {
-    if (found.size > maxStates) return undefined;
+  const see = (world: World, depth: number) => {
     const [ofB, ...others] = world.values;
     const awaits = socketsOf(world, 0).some((socket) => endOf(socket, 0).awaitsNotice);
     for (const ofA of others) {
       const seen = `${ofA} ${ofB} ${awaits}`;
       depths.set(seen, depths.get(seen) ?? depth);
     }
+  };
+  see(initial, 0);
+  for (const { world, depth } of found.values()) {
+    if (found.size > maxStates) return undefined;
     for (const { tags, world: next } of simulator.moves(world)) {
+      see(next, depth + 1);
+      if (!simulator.fits(next)) continue;
       transitions.push(tags);
       const key = simulator.keyOf(next);
       if (!found.has(key)) found.set(key, { world: next, depth: depth + 1 });

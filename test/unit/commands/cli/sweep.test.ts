@@ -34,7 +34,7 @@ test('--sweep checks every combination, and prints one table', async () => {
 });
 
 test('--sweep can be combined with --set, --variant, limits and --format json', async () => {
-  const options = '--variant unlocked --set inside=1 --max-states 3 --format json';
+  const options = '--variant unlocked --set inside=2 --max-states 2 --format json';
   const { code, out } = await swept(`--sweep guests=2,3 ${options}`);
   expect(code).toBe(3);
   const { version, ...sweep } = JSON.parse(out);
@@ -50,7 +50,7 @@ test('--sweep can be combined with --set, --variant, limits and --format json', 
           "settings": {
             "guests": "2",
           },
-          "states": 3,
+          "states": 2,
           "steps": null,
           "verdict": "INCONCLUSIVE",
         },
@@ -62,7 +62,7 @@ test('--sweep can be combined with --set, --variant, limits and --format json', 
           "settings": {
             "guests": "3",
           },
-          "states": 3,
+          "states": 2,
           "steps": null,
           "verdict": "INCONCLUSIVE",
         },

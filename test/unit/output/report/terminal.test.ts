@@ -3,7 +3,7 @@ import { explainVerdict } from '../../../../checker/output/report/explanation/ex
 import { stateFieldLines } from '../../../../checker/output/report/state-parts-section.ts';
 import { savedTraceLines, terminalReport } from '../../../../checker/output/report/terminal.ts';
 import { createColours } from '../../../../checker/output/text/colours.ts';
-import { reductionFindings } from '../../../../checker/search/diagnostics/reductions.ts';
+import { sampledSymmetry } from '../../../../checker/search/diagnostics/reductions.ts';
 import type { Stop } from '../../../../checker/search/engine/result.ts';
 import { combineResults } from '../../../../checker/search/results/combined-result.ts';
 import { harmless, holding, stopped, surprising, violated } from './results.ts';
@@ -304,7 +304,7 @@ test('symmetry is proven only if it is proven in every scope', () => {
   ];
   const report = terminalReport({ ...rest, result: combineResults(scopes) }, plain);
   expect(unbroken(report)).toContain('symmetry tested, not proven');
-  expect(reductionFindings(scopes)).toMatchObject([{ code: 'sampled-symmetry' }]);
+  expect(sampledSymmetry(scopes)).toMatchObject([{ code: 'sampled-symmetry' }]);
 });
 
 test('in one scope, unused code is only counted, and a property with a likely mistake gets no tick', () => {

@@ -40,35 +40,39 @@ const race = (most: number, rests: (laps: Laps, me: ProcessId) => boolean = () =
     { about: 'a race', properties: [invariant('it counts', ({ laps }) => laps.size === 4)] },
   );
 
+const ON = { symmetry: 'on' } as const;
+
 const symmetryOf = async (most: number, ...options: string[]) => {
   const { out } = await run(['check', 'race', '--format', 'json', ...options], [race(most)]);
   return JSON.parse(out).symmetry;
 };
 
 test('beyond the budget, a second search completes the proof if there are few states', async () => {
-  expect(await symmetryOf(9)).toEqual({ group: 24, unreduced: 10 ** 4, isProven: true });
+  expect(await symmetryOf(9, '--symmetry=on')).toEqual({
+    group: 24,
+    unreduced: 10 ** 4,
+    isProven: true,
+  });
 });
 
 test('otherwise the report and the library say that symmetry was sampled', async () => {
-  const { out } = await run(['check', 'race'], [race(21)]);
+  const { out } = await run(['check', 'race', '--symmetry=on'], [race(21)]);
   expect(out).toContain('\n  Symmetry was tested on a sample of the states.');
-  expect(await checkInLibrary(race(21))).toMatchObject({
+  expect(await checkInLibrary(race(21), ON)).toMatchObject({
     ...{ outcome: 'holds', states: 12_650 },
-    notes: [expect.stringContaining("symmetry: 'prove'")],
+    notes: [expect.stringContaining("symmetry: 'on'")],
   });
 });
 
 test('a rare asymmetric action is rejected late in a large search', async () => {
   const rests = (laps: Laps, me: ProcessId) => total(laps) === 83 && me === all[0];
-  await expect(checkInLibrary(race(21, rests))).rejects.toThrow('race: action "rest" treats');
+  await expect(checkInLibrary(race(21, rests), ON)).rejects.toThrow('race: action "rest" treats');
 });
 
-test('prove finds an asymmetry that the sample misses, and --all uses it', async () => {
+test('the default finds an asymmetry that the sample misses', async () => {
   const isOdd = (laps: Laps) => laps.valueSeq().sort().join() === '3,5,7,20';
   const rests = (laps: Laps, me: ProcessId) => total(laps) > 8 && !(isOdd(laps) && me === all[0]);
   const odd = race(21, rests);
-  expect((await checkInLibrary(odd)).notes).toHaveLength(1);
-  await expect(checkInLibrary(odd, { symmetry: 'prove' })).rejects.toThrow('"rest" treats');
-  const { out, err } = await run(['check', '--all'], [odd]);
-  expect(out + err).toContain('"rest" treats');
+  expect((await checkInLibrary(odd, ON)).notes).toHaveLength(1);
+  await expect(checkInLibrary(odd)).rejects.toThrow('"rest" treats');
 });

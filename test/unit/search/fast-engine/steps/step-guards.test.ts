@@ -28,16 +28,18 @@ function expected(
   const next = change < 0 ? faults : after[change * FAULT_STATES + faults]!;
   if (next < 0) return 'impossible';
   const isFault = change >= 0 && change < HARMLESS;
-  if ('bound' in rest) return { cutBy: rest.bound, isFault };
-  return rest.added > capacity ? { cutBy: IN_FLIGHT, isFault } : { faults: next, isFault };
+  if ('bound' in rest) return { cutBy: rest.bound, faults: next, isFault };
+  return rest.added > capacity
+    ? { cutBy: IN_FLIGHT, faults: next, isFault }
+    : { faults: next, isFault };
 }
 
 /** Decodes an entry as the kernel does. */
-function decode(entry: number) {
+function decode(entry: number, faults: number) {
   if (entry === -1) return 'impossible';
   const bits = entry < 0 ? -2 - entry : entry;
   const isFault = (bits & 1) === 0;
-  return entry < 0 ? { cutBy: bits >> 1, isFault } : { faults: bits >> 1, isFault };
+  return entry < 0 ? { cutBy: bits >> 1, faults, isFault } : { faults: bits >> 1, isFault };
 }
 
 test('entries agree with the faults so far, the capacity of the network and bounds', () => {
@@ -61,7 +63,7 @@ test('entries agree with the faults so far, the capacity of the network and boun
         for (const faults of Array(FAULT_STATES).keys())
           for (const capacity of [0, 1, 2, 3, 2 ** 30]) {
             const entries = guards.entriesFor(faults, capacity);
-            expect(numbers.map((one) => decode(entries[one]!))).toEqual(
+            expect(numbers.map((one) => decode(entries[2 * one]!, entries[2 * one + 1]!))).toEqual(
               all.map((one) => expected(one, after, faults, capacity)),
             );
           }
