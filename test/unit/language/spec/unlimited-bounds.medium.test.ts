@@ -46,8 +46,8 @@ test('a report names a bound only where it has a limit', async () => {
 });
 
 test('--sweep takes unlimited among its values', async () => {
-  const { text, code } = await checkCommand(counting(2, {}, 5), '--sweep', 'top=4,unlimited');
-  expect(text).toMatch(/4 HOLDS .* unlimited VIOLATED/i);
+  const { text, code } = await checkCommand(counting(2, {}, 5), '--sweep', 'top=3,unlimited');
+  expect(text).toMatch(/3 HOLDS .* unlimited VIOLATED/i);
   expect(code).toBe(1);
 });
 
