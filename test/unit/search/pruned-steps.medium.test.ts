@@ -8,6 +8,7 @@ import {
   each,
   eachPair,
   eachStep,
+  inEveryOrder,
   invariant,
   observe,
   reachable,
@@ -305,6 +306,26 @@ test.each(METHODS)(
     expect(await resultsOf(withFaults(1, 0), method)).toEqual(['holds']);
   },
 );
+
+test('a bound on async code hides no violation either', async () => {
+  class Store {
+    count = 0;
+    async add(): Promise<void> {
+      this.count++;
+    }
+  }
+  const model = inEveryOrder({
+    name: 'adds',
+    world: { store: new Store() },
+    tasks: { first: async ({ store }) => store.add(), second: async ({ store }) => store.add() },
+  });
+  const subject = spec(model, {
+    about,
+    bounds: { most: atMostOverall(1, ({ store }) => store.count) },
+    properties: [invariant('is low', ({ store }) => store.count <= 1)],
+  });
+  expect((await checkCommand(subject)).text).toContain('The last step exceeds the bound most ≤ 1');
+});
 
 test('the audit finds a violation on a pruned step that the engine has missed', async () => {
   const configuration = configure({ ...upToTwo, properties: upToTwo.properties.slice(0, 1) });
