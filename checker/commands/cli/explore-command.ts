@@ -1,4 +1,3 @@
-import { hashOf } from '../../async/tasks/values/snapshot.ts';
 import { filterEntries } from '../../language/collections.ts';
 import { ignoringErrors, UsageError } from '../../language/errors.ts';
 import { requireStates } from '../../language/model/live-model.ts';
@@ -8,6 +7,7 @@ import { scopesOf } from '../../language/spec/scopes.ts';
 import { selectionOf } from '../../language/spec/selection.ts';
 import type { Spec } from '../../language/spec/spec.ts';
 import { escapeInvisibleInLines } from '../../language/values/escape.ts';
+import { hashOf } from '../../language/values/hash.ts';
 import { explorerPage } from '../../output/explorer/html.ts';
 import type { FindResponse } from '../../output/explorer/page-data.ts';
 import { type ExplorerPath, emptyPath, pathFromText } from '../../output/explorer/path.ts';

@@ -1,5 +1,6 @@
 import { CODES, type FindingCode } from '../../language/findings/codes.ts';
 import { escapeInvisible } from '../../language/values/escape.ts';
+import { hashOf } from '../../language/values/hash.ts';
 import { descriptionOf } from '../../search/semantics/transition-text.ts';
 import type { Trace } from '../../search/trace/trace.ts';
 import { displayStepsOf } from '../display/display-steps.ts';
@@ -19,6 +20,9 @@ import {
 
 /** GitHub keeps no more locations of a code flow. */
 const MAX_STEPS = 1000;
+
+/** GitHub rejects a whole file in which the id of a rule is longer. */
+const MAX_ID_LENGTH = 255;
 
 /**
  * Formats failures as SARIF, for GitHub code scanning. Each is located at its property, and has a code flow through the handlers that its
@@ -62,10 +66,19 @@ export function toSarif(suites: readonly Suite[]): string {
   return `${JSON.stringify(log, null, 2)}\n`;
 }
 
-const idOf = (suite: Suite, { name }: SuiteCase): string => `${suite.name}: ${name}`;
+const titleOf = (suite: Suite, { name }: SuiteCase): string => `${suite.name}: ${name}`;
+
+/** The title of a failure. One that is too long is truncated, and a hash keeps it apart from others with the same beginning. */
+function idOf(suite: Suite, testCase: SuiteCase): string {
+  const title = titleOf(suite, testCase);
+  if (title.length <= MAX_ID_LENGTH) return title;
+  const ending = `… ${hashOf(title).toString(16)}`;
+  // The cut must not split a surrogate pair.
+  return title.slice(0, MAX_ID_LENGTH - ending.length).replace(/\p{Surrogate}$/u, '') + ending;
+}
 
 function ruleOf(suite: Suite, testCase: SuiteCase): object {
-  const text = idOf(suite, testCase);
+  const text = titleOf(suite, testCase);
   const [spec, variant] = suite.name.split(/ (.*)/);
   const {
     command = commandLine(
@@ -75,7 +88,7 @@ function ruleOf(suite: Suite, testCase: SuiteCase): object {
     ),
   } = suite;
   return {
-    id: text,
+    id: idOf(suite, testCase),
     shortDescription: { text },
     fullDescription: { text: `${text}.` },
     help: { text: `To reproduce: ${command}` },

@@ -1,12 +1,12 @@
 /** The virtual clock, timers and random numbers that the methods of a snapshotted fake see. */
 
 import { minBy } from '../../../language/collections.ts';
+import { hashOf } from '../../../language/values/hash.ts';
 import { randomNumbers } from '../../../language/values/random-numbers.ts';
 import { drainMicrotasks } from '../../runtime/microtasks.ts';
 import { abortSearch, type Runtime } from '../../runtime/runtime.ts';
 import { VirtualHost } from '../../runtime/virtual-host.ts';
 import { type PendingTimer, VirtualTimers } from '../../runtime/virtual-timers.ts';
-import { hashOf } from '../../tasks/values/snapshot.ts';
 
 /** The implicit inputs of a call. Each is read only if the fake depends on it. */
 export interface CallInputs {
