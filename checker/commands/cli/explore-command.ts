@@ -8,20 +8,23 @@ import { selectionOf } from '../../language/spec/selection.ts';
 import type { Spec } from '../../language/spec/spec.ts';
 import { escapeInvisibleInLines } from '../../language/values/escape.ts';
 import { hashOf } from '../../language/values/hash.ts';
+import { uniqueBy } from '../../language/values/sort-by-key.ts';
 import { explorerPage } from '../../output/explorer/html.ts';
 import type { FindResponse } from '../../output/explorer/page-data.ts';
 import { type ExplorerPath, emptyPath, pathFromText } from '../../output/explorer/path.ts';
 import { pathOfTrace } from '../../output/explorer/path-of-trace.ts';
 import { modulesOf } from '../../output/explorer/report-page.ts';
 import { locateHandlers } from '../../output/explorer/sources.ts';
+import { type CheckError, errorText } from '../../output/report/check-error.ts';
 import { commandLine, shellQuote } from '../../output/report/command-line.ts';
+import { RESULT_NOT_NEEDED } from '../../search/engine/result.ts';
 import { runInMacrotask } from '../../search/limits/macrotask.ts';
 import { noteAllVariables } from '../../search/purity/external-inputs.ts';
 import { isLegacyAsyncTrace } from '../../search/trace/legacy-async-trace.ts';
 import { replayTrace } from '../../search/trace/replay.ts';
 import type { Io } from '../io/io.ts';
-import { type ExitCode, toCheckError } from './exit-code.ts';
-import { type LoadedSpecs, selectSpecs, specNamed } from './load-specs.ts';
+import { EXIT, type ExitCode, exitCodeWithErrors, toCheckError } from './exit-code.ts';
+import { isFile, type LoadedSpecs, selectSpecs, specNamed } from './load-specs.ts';
 import { readTrace } from './replay-command.ts';
 import type { ExploreRequest } from './request.ts';
 import { type CommandContext, interruptible, searchScopes } from './search-scopes.ts';
@@ -36,37 +39,40 @@ export async function runExplore(
   context: CommandContext,
 ): Promise<ExitCode> {
   const { io } = context;
-  const { specs, bundle, data, error } = await loadPageContent(request, loaded, io).catch(
-    async (thrown) => {
-      if (!request.restarted) throw thrown;
-      // A spec is missing if its module failed to load, and that error has already been printed.
-      const loadErrors = thrown instanceof UsageError ? loaded.errors : [];
-      const error =
-        loadErrors.map(({ message }) => message).join('\n') || toCheckError(thrown).message;
-      if (loadErrors.length === 0) io.err.write(`${escapeInvisibleInLines(error)}\n`);
-      const data = { start: emptyPath(request), found: [], sources: { handlers: {}, files: {} } };
-      return { specs: [], bundle: await io.bundle([]), data, error };
-    },
-  );
+  const loadErrors = uniqueBy(loaded.errors, causeOf);
+  const content = await loadPageContent(request, loaded, io).catch(async (thrown) => {
+    // A spec is missing if its module has failed to load.
+    const isMissing = thrown instanceof UsageError && (request.restarted || isFile(request.spec));
+    const failures = isMissing && loadErrors.length > 0 ? loadErrors : [toCheckError(thrown)];
+    const data = { start: emptyPath(request), found: [], sources: { handlers: {}, files: {} } };
+    return { specs: [], bundle: await io.bundle([]), data, failures };
+  });
+  const { specs, bundle, data, failures } = content;
+  for (const skipped of loadErrors)
+    if (!failures.map(causeOf).includes(causeOf(skipped)))
+      io.err.write(`Skipped: ${escapeInvisibleInLines(skipped.message)}\n`);
+  for (const failure of failures) io.err.write(errorText(failure, io.err));
+  if (failures.length > 0 && !request.restarted) return exitCodeWithErrors(failures, EXIT.ok);
+  const error = failures.map(({ message }) => message).join('\n') || undefined;
   // The page may run code that has not run here.
   noteAllVariables();
   const selectionKey = JSON.stringify(selectionOf(request));
   const status = { subject: selectionKey, version: hashOf(explorerPage(bundle, data)), error };
   const page = explorerPage(bundle, { ...data, served: status });
-  let searches: Promise<unknown> = Promise.resolve();
-  const address = await io.serve(async (path, query) => {
+  const find = oneAtATime((path, signal) => findTrace(path, specs, request, context, signal));
+  const address = await io.serve(async (path, query, closed) => {
     if (path === '/') return page;
     if (path === '/status') return JSON.stringify(status);
-    if (path !== '/find') return undefined;
-    const search = searches.then(() => findTrace(pathFromText(query), specs, request, context));
-    searches = search.catch(() => {});
-    return JSON.stringify(await search);
+    return path === '/find' ? JSON.stringify(await find(pathFromText(query), closed)) : undefined;
   }, request.port);
   if (!request.restarted)
     io.out.write(`Exploring ${data.start.spec} at ${address}\nPress Ctrl-C to stop.\n`);
   else if (error === undefined) io.out.write(`Reloaded ${data.start.spec}.\n`);
   return new Promise(() => {});
 }
+
+/** Every module that imports a broken one fails too, with the same text after the names of the modules. */
+const causeOf = ({ message }: CheckError): string => /: .*/.exec(message)?.[0] ?? message;
 
 async function loadPageContent(request: ExploreRequest, loaded: LoadedSpecs, io: Io) {
   const isTrace = /\.(json|dot|svg)$/.test(request.spec);
@@ -77,7 +83,7 @@ async function loadPageContent(request: ExploreRequest, loaded: LoadedSpecs, io:
   const { specs } = selectSpecs(loaded, isTrace ? start.spec : request.spec);
   const sources = await runInMacrotask(() => locateHandlers(specs, io.files.read));
   const data = { start, found: [], sources };
-  return { specs, bundle: await io.bundle(modulesOf(specs)), data, error: undefined };
+  return { specs, bundle: await io.bundle(modulesOf(specs)), data, failures: [] };
 }
 
 /** An empty path in the chosen variant, scope and settings. @throws UsageError if one of them does not exist */
@@ -116,12 +122,30 @@ function savedPath(
   );
 }
 
+/** Runs one search at a time. A search is cancelled by the next one, or when its page stops waiting for it. */
+function oneAtATime(search: (path: ExplorerPath, cancelled: AbortSignal) => Promise<FindResponse>) {
+  let cancelPrevious = () => {};
+  let previous: Promise<unknown> = Promise.resolve();
+  return (path: ExplorerPath, closed?: AbortSignal): Promise<FindResponse> => {
+    const controller = new AbortController();
+    cancelPrevious();
+    cancelPrevious = () => controller.abort(RESULT_NOT_NEEDED);
+    closed?.addEventListener('abort', cancelPrevious);
+    const response = previous
+      .then(() => search(path, controller.signal))
+      .catch((error) => ({ none: toCheckError(error).message }));
+    previous = response;
+    return response;
+  };
+}
+
 /** Searches for a path's property: first in the scope of the path, then in the others. */
 async function findTrace(
   path: ExplorerPath,
   specs: readonly Spec[],
   request: ExploreRequest,
   context: CommandContext,
+  cancelled: AbortSignal,
 ): Promise<FindResponse> {
   const { shows: propertyName = '' } = path;
   const spec = specNamed(specs, path.spec);
@@ -130,15 +154,17 @@ async function findTrace(
     const properties = configuration.properties.filter(
       (property) => property.name === propertyName,
     );
+    // The others still say which errors of tasks the spec expects.
+    const unchecked = configuration.properties.filter((property) => !properties.includes(property));
     // A variant declares the search for its own violation. Other traces should be the shortest.
     const search = propertyName === configuration.violates ? configuration.search : undefined;
+    const searched = { ...configuration, properties, unchecked, violates: propertyName, search };
     const { result, traceOf } = await interruptible(context.io, (signal) =>
-      searchScopes(
-        [{ ...configuration, properties, violates: propertyName, search }],
-        request,
-        context,
-        signal,
-      ),
+      // A search that is cancelled before its turn never settles.
+      Promise.race([
+        searchScopes([searched], request, context, AbortSignal.any([signal, cancelled])),
+        rejectOnAbort(cancelled),
+      ]),
     );
     const trace = result.properties.map(traceOf).find((found) => found !== undefined);
     const found = trace && (await runInMacrotask(() => pathOfTrace(configuration, trace)));
@@ -150,3 +176,10 @@ async function findTrace(
   }
   return { none: `No scope contains such a state: ${propertyName}` };
 }
+
+const rejectOnAbort = (signal: AbortSignal): Promise<never> =>
+  new Promise((_, reject) => {
+    const fail = () => reject(new UsageError('A later search has cancelled this one.'));
+    if (signal.aborted) fail();
+    else signal.addEventListener('abort', fail);
+  });

@@ -44,6 +44,10 @@ export async function traceToSvg(trace: Trace): Promise<string> {
   return diagramToSvg(await traceToDiagram(trace));
 }
 
+/** The diagrams of those traces that are short enough to draw. */
+export const diagramsOf = (traces: readonly Trace[]): Promise<readonly string[]> =>
+  Promise.all(traces.filter(({ steps }) => steps.length <= MAX_DRAWN_STEPS).map(traceToSvg));
+
 /** A longer trace gets no diagram. Nobody could read it, and it would take longer to draw than the search took. */
 const MAX_DRAWN_STEPS = 5000;
 

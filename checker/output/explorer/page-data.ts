@@ -10,7 +10,10 @@ export interface PageData {
   /** The counterexamples and witnesses that a search has already found. */
   readonly found: readonly ExplorerPath[];
   /** The report of the check, if the page is one. */
-  readonly report?: Readonly<Record<'verdict' | 'headline' | 'text', string>>;
+  readonly report?: Readonly<Record<'verdict' | 'headline' | 'text', string>> & {
+    /** Whether the page opens on the text, because no trace explains the verdict. */
+    readonly isOpen: boolean;
+  };
   readonly sources: HandlerSources;
   /** The `placeholders` for `process.env`, which `explorerPage` adds. */
   readonly environment?: Readonly<Record<string, string | null>>;
@@ -22,6 +25,8 @@ export interface PageData {
 export interface HandlerSources {
   readonly handlers: Readonly<Record<string, SourceLocation | null>>;
   readonly files: Readonly<Record<string, string | undefined>>;
+  /** The locations of properties, by spec and name. */
+  readonly properties?: Readonly<Record<string, SourceLocation | undefined>>;
   /** The names of the parameters of rules, by spec and rule. */
   readonly parameters?: Readonly<Record<string, readonly string[]>>;
 }

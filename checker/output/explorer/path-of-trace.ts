@@ -38,12 +38,14 @@ export function pathOfTrace(configuration: Configuration, trace: Trace): Explore
   );
   if ('obstacle' in executions || executions[0] === undefined) return undefined;
   const [choices, { length }] = [choicesOf(executions[0]), trace.steps];
+  // A trace that ends at a bound, or that the explorer has saved, may decide no property.
+  const { name, shows } = trace.property;
   return {
     ...selectionOf(configuration),
     start,
     choices: choices.slice(0, length),
     taken: length,
-    shows: trace.property.name,
+    shows: shows === 'pruned' || name === '' ? undefined : name,
     loop: trace.loop,
     otherDraws: countOtherDraws(trace) === undefined ? undefined : choices.slice(length),
   };

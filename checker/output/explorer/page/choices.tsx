@@ -6,13 +6,15 @@ import {
   briefDescriptionOf,
   formatMessageFields,
   laneOf,
+  taskOf,
 } from '../../../search/semantics/transition-text.ts';
+import { actorName } from '../../../search/trace/annotations/actors.ts';
 import { withChoice } from '../path.ts';
 import type { NextStep } from '../state-node.ts';
 import type { PaneProps } from './pane-props.ts';
 
 /**
- * The explorer's pane in which the user picks the next step. It lists the enabled transitions by process, and marks the one that comes next
+ * The explorer's pane in which the user picks the next step. It lists the enabled transitions by process or task, and marks the one that comes next
  * on the user's path.
  */
 export function Choices({ node, path, navigate }: PaneProps): JSX.Element {
@@ -23,7 +25,7 @@ export function Choices({ node, path, navigate }: PaneProps): JSX.Element {
     return key < 10 ? key : undefined;
   };
   const list = (subset: readonly NextStep[]) =>
-    [...groupBy(subset, ({ successor }) => laneOf(successor.transition) ?? '')].map(
+    [...groupBy(subset, ({ successor }) => actorOf(successor.transition))].map(
       ([process, group]) => (
         <section key={process}>
           {process !== '' && <h3>{process}</h3>}
@@ -64,6 +66,9 @@ export function Choices({ node, path, navigate }: PaneProps): JSX.Element {
     </nav>
   );
 }
+
+const actorOf = (transition: Transition): string =>
+  actorName(taskOf(transition) ?? laneOf(transition) ?? '');
 
 function Description({ transition }: { readonly transition: Transition }): JSX.Element {
   const step = attemptedStep(transition);

@@ -1,7 +1,7 @@
 /** The root component of the interactive explorer, in which the user steps through a model in the browser. It lays out the panes. */
 
 import type { ComponentType, JSX } from 'preact';
-import { useEffect, useErrorBoundary, useMemo, useReducer, useState } from 'preact/hooks';
+import { useEffect, useErrorBoundary, useMemo, useState } from 'preact/hooks';
 import { thrownMessage } from '../../../language/errors.ts';
 import type { Spec } from '../../../language/spec/spec.ts';
 import { isWitness } from '../../../search/semantics/evaluate-predicate.ts';
@@ -13,10 +13,10 @@ import { describeFrames, shownFrames } from '../../display/storyboard-notes.ts';
 import { blockedToText } from '../../render/blocked-text.ts';
 import { describeVariant, numberingNote, verdictLine } from '../../render/heading.ts';
 import { frameHeading } from '../../render/storyboard-frames.ts';
-import type { FindResponse, PageData } from '../page-data.ts';
-import { type ExplorerPath, pathToText, stepTo } from '../path.ts';
+import type { PageData } from '../page-data.ts';
+import { type ExplorerPath, stepTo } from '../path.ts';
 import type { PathReplayer, ReplayedPath } from '../replayed-path.ts';
-import { traceOfPath } from '../trace-of-path.ts';
+import { describeLostVerdict, traceOfPath } from '../trace-of-path.ts';
 import { usePathInUrl } from './address.ts';
 import { Chart } from './chart.tsx';
 import { Choices } from './choices.tsx';
@@ -26,8 +26,9 @@ import { ModelChoice } from './model-choice.tsx';
 import type { Navigation, PaneProps } from './pane-props.ts';
 import { Properties } from './properties.tsx';
 import { SaveTrace } from './save-trace.tsx';
+import { useSearch } from './search.ts';
 import { session } from './session.ts';
-import { States } from './states.tsx';
+import { InFlight, States } from './states.tsx';
 import { Steps } from './steps.tsx';
 import { Watches } from './watches.tsx';
 
@@ -35,21 +36,19 @@ interface Props {
   readonly replayer: PathReplayer;
   readonly specs: readonly Spec[];
   readonly data: PageData;
-  readonly notice: string | undefined;
 }
 
-export function Explorer({ replayer, specs, data, notice }: Props): JSX.Element {
-  const [path, setPath] = usePathInUrl(data.start);
-  const [message, notify] = useState(notice);
+export function Explorer({ replayer, specs, data }: Props): JSX.Element {
+  const { path, notice, setPath } = usePathInUrl(replayer, data.start);
+  const [isReportOpen, setReportOpen] = useState(data.report?.isOpen && location.hash === '');
   // The page must survive an exception in the model, so that it can reload when the user fixes it.
   const [error, retry] = useErrorBoundary();
   const navigate = (next: ExplorerPath) => {
-    notify(undefined);
+    setReportOpen(false);
     retry();
     setPath(next);
   };
   const reloadStatus = useLiveReload(data.served);
-  const [isReportOpen, toggleReport] = useReducer((isOpen: boolean) => !isOpen, false);
   const result = error ? thrownMessage(error) : replayer.replay(path);
   const replayed = typeof result === 'string' ? undefined : result;
   return (
@@ -58,7 +57,11 @@ export function Explorer({ replayer, specs, data, notice }: Props): JSX.Element 
         <h1>{path.spec}</h1>
         <ModelChoice path={path} navigate={navigate} specs={specs} replayed={replayed} />
         {data.report && (
-          <button type="button" data-verdict={data.report.verdict} onClick={toggleReport}>
+          <button
+            type="button"
+            data-verdict={data.report.verdict}
+            onClick={() => setReportOpen(!isReportOpen)}
+          >
             Report: {data.report.headline}
           </button>
         )}
@@ -69,23 +72,23 @@ export function Explorer({ replayer, specs, data, notice }: Props): JSX.Element 
       {reloadStatus && (
         <p class={reloadStatus === WAITING ? 'message' : 'message violated'}>{reloadStatus}</p>
       )}
-      {message && <p class="message changed">{message}</p>}
+      {notice && <p class="message changed">{notice}</p>}
       {typeof result === 'string' && !reloadStatus && <p class="message violated">{result}</p>}
       {replayed && !isReportOpen && (
-        <Panes {...replayed} path={path} navigate={navigate} data={data} notify={notify} />
+        <Panes {...replayed} path={path} navigate={navigate} data={data} />
       )}
     </>
   );
 }
 
-type PanesProps = Navigation & ReplayedPath & { data: PageData; notify: (text: string) => void };
+type PanesProps = Navigation & ReplayedPath & { data: PageData };
 
 /**
  * The panes for the current step: the diagram, the state, the properties and the enabled transitions. The transitions come first while the
  * user builds a trace, and give way to the diagram once it ends in a violation or a witness.
  */
 function Panes(props: PanesProps): JSX.Element {
-  const { spec, nodes, problem, path, navigate, data, notify } = props;
+  const { spec, nodes, problem, path, navigate, data } = props;
   const end = nodes[nodes.length - 1]!;
   const node = nodes[path.taken] ?? end;
   const { shows, loop, otherDraws } = path;
@@ -97,23 +100,11 @@ function Panes(props: PanesProps): JSX.Element {
   useEffect(() => {
     for (const element of document.querySelectorAll('[aria-current=true]'))
       if (isScrolling(element.closest('details')!)) element.scrollIntoView({ block: 'nearest' });
-  }, [node]);
-  const cachedPath = (property: string) =>
-    data.found.find((found) => found.shows === property && found.variant === path.variant);
-  const find = async (property: string) => {
-    const cached = cachedPath(property);
-    if (cached !== undefined) return navigate(cached);
-    notify(`Searching: ${property} …`);
-    const hash = location.hash;
-    const response = await requestTrace({ ...path, shows: property });
-    // Ignores the response if the user has moved on in the meantime.
-    if (location.hash !== hash) return;
-    if ('found' in response) navigate(response.found);
-    else notify(response.none);
-  };
-  const canFind = (property: string) =>
-    data.served !== undefined || cachedPath(property) !== undefined;
-  const paneProps: PaneProps = { ...props, node, trace, canFind, find };
+  }, [node, trace]);
+  const { status, ...search } = useSearch(data, props);
+  const paneProps: PaneProps = { ...props, ...search, node, trace };
+  const lostVerdict = useMemo(() => describeLostVerdict(props, trace, shows), [trace]);
+  const isProtocol = node.configuration.model.kind !== 'system';
   const hasVerdict = trace.property.reason !== '';
   const choices = <Pane title="Possible next steps" Content={Choices} paneProps={paneProps} />;
   return (
@@ -122,6 +113,8 @@ function Panes(props: PanesProps): JSX.Element {
       <div class="workspace">
         <div class="run">
           {problem && <p class="message">{problem}</p>}
+          {status && <p class="message changed">{status}</p>}
+          {lostVerdict && <p class="message changed">{lostVerdict}</p>}
           {hasVerdict && <Verdict {...paneProps} />}
           <Milestones {...paneProps} />
           <Chart {...paneProps} />
@@ -130,6 +123,7 @@ function Panes(props: PanesProps): JSX.Element {
         <aside class="inspector">
           <div>
             <Pane title="State" Content={States} paneProps={paneProps} />
+            {isProtocol && <Pane title="In flight" Content={InFlight} paneProps={paneProps} />}
             <Pane title="Properties" Content={Properties} paneProps={paneProps} />
             {hasVerdict && choices}
             <Pane title="Watch" Content={Watches} paneProps={paneProps} />
@@ -188,11 +182,12 @@ function Milestones({ trace, path, navigate }: PaneProps): JSX.Element {
 }
 
 /** The hint in the initial state: choose a step, or jump to a counterexample or a witness. */
-function StartHint({ node, canFind, find }: PaneProps): JSX.Element {
-  const properties = node.evaluations
+function StartHint({ node, known, canFind, find }: PaneProps): JSX.Element {
+  const expected = node.evaluations
     .filter(({ kind, name }) => name === node.configuration.violates || isWitness(kind))
     .map(({ name }) => name)
     .filter(canFind);
+  const properties = [...new Set([...known, ...expected])];
   return (
     <section class="start-hint" aria-label="Getting started">
       <p>
@@ -206,14 +201,4 @@ function StartHint({ node, canFind, find }: PaneProps): JSX.Element {
       ))}
     </section>
   );
-}
-
-/** Asks the server to search for a counterexample or witness of the property `path.shows`. */
-async function requestTrace(path: ExplorerPath): Promise<FindResponse> {
-  try {
-    const response = await fetch(`find?${pathToText(path)}`);
-    return await response.json();
-  } catch {
-    return { none: 'The search has ended without a result, because the explorer has stopped.' };
-  }
 }

@@ -24,20 +24,31 @@ export function useKeys(
   // A layout effect runs before the next key event. With `useEffect`, two quick keys would start from the same node.
   useLayoutEffect(() => {
     const onKeyDown = (event: KeyboardEvent) => {
-      const { key, ctrlKey, metaKey, altKey, target } = event;
-      const isField = target instanceof Element && target.matches('select, input:not([type])');
-      if (ctrlKey || metaKey || altKey || isField) return;
-      const choice = node.enabled[Number(key) - 1];
-      const [step, offset] = [STEPS[key]?.(path), FOCUS_OFFSETS[key]];
-      if (step !== undefined) navigate(stepTo(path, step));
+      const { key, ctrlKey, metaKey, altKey } = event;
+      if (ctrlKey || metaKey || altKey || belongsToField(event)) return;
+      const [next, offset] = [pathAfter(key, path, node), FOCUS_OFFSETS[key]];
+      if (next !== undefined) navigate(next);
       else if (offset !== undefined) moveFocus(offset);
-      else if (choice !== undefined) navigate(withChoice(path, choice.number));
       else return;
       event.preventDefault();
     };
     addEventListener('keydown', onKeyDown);
     return () => removeEventListener('keydown', onKeyDown);
   });
+}
+
+/** A menu keeps the focus after a choice, so it gets only the keys that move up and down. */
+const belongsToField = ({ key, target }: KeyboardEvent): boolean =>
+  target instanceof Element &&
+  (target.matches('input:not([type])') || (target.matches('select') && key in FOCUS_OFFSETS));
+
+/** Where no step can be redone, `→` takes the first choice, except at the end of a counterexample or a witness. */
+function pathAfter(key: string, path: ExplorerPath, node: StateNode): ExplorerPath | undefined {
+  const isOpenEnd = path.taken === path.choices.length && path.shows === undefined;
+  const choice = node.enabled[key === 'ArrowRight' && isOpenEnd ? 0 : Number(key) - 1];
+  if (choice !== undefined) return withChoice(path, choice.number);
+  const step = STEPS[key]?.(path);
+  return step === undefined ? undefined : stepTo(path, step);
 }
 
 function moveFocus(offset: number): void {

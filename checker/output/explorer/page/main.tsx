@@ -1,13 +1,14 @@
 /** The browser entry point of the explorer. The bundle calls `open` with the user's spec modules. */
 
 import { type ComponentChildren, options, render } from 'preact';
+import { ignoringErrors } from '../../../language/errors.ts';
 import { exportedSpecs } from '../../../language/spec/exported-specs.ts';
 import { escapeInvisibleInLines } from '../../../language/values/escape.ts';
 import { supplyParameterNames } from '../../../search/trace/causes/overrides.ts';
 import type { PageData } from '../page-data.ts';
 import { PathReplayer } from '../replayed-path.ts';
 import { Explorer } from './explorer.tsx';
-import { restoreTrace } from './live-reload.ts';
+import { persistSession } from './session.ts';
 
 /** All panes show names and values from the model, so control characters are escaped in one place, where Preact creates elements. */
 options.vnode = ({ props }) => {
@@ -34,8 +35,18 @@ Object.assign(globalThis, {
   }),
 });
 
+/** A module that throws while it loads, as one that uses `Buffer` does, never reaches `open`. The text of a report then stays. */
+function showLoadFailure({ message }: ErrorEvent): void {
+  const notice = document.createElement('p');
+  notice.className = 'message violated';
+  notice.textContent = `This page has no explorer. The model cannot run in a browser: ${message}`;
+  document.body.prepend(notice);
+}
+addEventListener('error', showLoadFailure);
+
 /** Shows the explorer for the specs that some modules export. */
 export function open(modules: Readonly<Record<string, object>>): void {
+  removeEventListener('error', showLoadFailure);
   const specs = exportedSpecs(modules);
   for (const { name: spec, model } of specs)
     for (const [name, rule] of Object.entries(model.rules))
@@ -44,6 +55,8 @@ export function open(modules: Readonly<Record<string, object>>): void {
   if (main === null) return;
   main.replaceChildren();
   const replayer = new PathReplayer(specs);
-  const notice = data.served && restoreTrace(replayer, data.start, data.served);
-  render(<Explorer replayer={replayer} specs={specs} data={data} notice={notice} />, main);
+  const { served } = data;
+  // A browser may forbid storage.
+  if (served) ignoringErrors(() => persistSession(served.subject));
+  render(<Explorer replayer={replayer} specs={specs} data={data} />, main);
 }

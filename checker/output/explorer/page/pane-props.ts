@@ -17,6 +17,8 @@ export interface PaneProps extends Navigation, ReplayedPath {
   readonly data: PageData;
   readonly node: StateNode;
   readonly trace: Trace;
+  /** The properties of this spec and variant whose counterexamples or witnesses the check has found. */
+  readonly known: readonly string[];
   /** Whether a counterexample or a witness of the property is known, or can be searched for. */
   readonly canFind: (property: string) => boolean;
   readonly find: (property: string) => void;

@@ -1,32 +1,59 @@
 import type { JSX } from 'preact';
+import { formatLocation } from '../../../language/findings/source-location.ts';
 import { isLiveness } from '../../../language/property/property.ts';
 import { isWitness } from '../../../search/semantics/evaluate-predicate.ts';
 import { reasonSummary } from '../../../search/trace/trace.ts';
 import type { PropertyStatus } from '../state-node.ts';
 import type { PaneProps } from './pane-props.ts';
 
-const SYMBOLS: Readonly<Record<PropertyStatus['result'], string>> = {
+type Result = PropertyStatus['result'];
+
+const FAILURES: readonly Result[] = ['violated', 'throws'];
+
+const SYMBOLS: Readonly<Record<Result, string>> = {
   holds: '✓',
   violated: '✗',
   reached: '★',
   'not reached': '☆',
   'true here': '●',
   'false here': '○',
+  undecided: '–',
+  throws: '!',
 };
 
 /**
  * The explorer's pane that shows each property's result in the current state, with a button that jumps to a counterexample or a witness.
  */
-export function Properties({ node, trace, canFind, find }: PaneProps): JSX.Element {
-  const { evaluations, configuration } = node;
+export function Properties({ node, trace, path, data, canFind, find }: PaneProps): JSX.Element {
+  const { configuration } = node;
   const isNamed = (name: string) => name === trace.property.name && trace.property.reason !== '';
+  // The steps that repeat forever violate a liveness property, whatever its predicate says in one state.
+  const isInLoop = trace.loop !== undefined && path.taken >= trace.loop;
+  const evaluations = node.evaluations.map(
+    (status): PropertyStatus =>
+      isInLoop && isNamed(status.name) ? { ...status, result: 'violated' } : status,
+  );
+  const named = evaluations.filter(({ name }) => isNamed(name));
+  // The pane scrolls to this one.
+  const current =
+    evaluations.find(({ result }) => result === 'throws') ??
+    [...named, ...evaluations].find(({ result }) => result === 'violated') ??
+    named[0];
+  const locationOf = (name: string, result: Result) => {
+    const location = data.sources.properties?.[`${configuration.spec} ${name}`];
+    return location && FAILURES.includes(result) && <small>{formatLocation(location)}</small>;
+  };
   const list = (heading: string, group: readonly PropertyStatus[]) =>
     group.length > 0 && (
       <>
         <h2>{heading}</h2>
         <ul>
           {group.map(({ name, result, reason }) => (
-            <li key={name} class={result.replaceAll(' ', '-')} aria-current={isNamed(name)}>
+            <li
+              key={name}
+              class={result.replaceAll(' ', '-')}
+              aria-current={name === current?.name}
+            >
               <span title={result}>{SYMBOLS[result]}</span>
               {canFind(name) ? (
                 <button type="button" onClick={() => find(name)}>
@@ -38,6 +65,7 @@ export function Properties({ node, trace, canFind, find }: PaneProps): JSX.Eleme
               ) : (
                 name
               )}
+              {locationOf(name, result)}
               {reason !== undefined && <small>{reasonSummary(reason)}</small>}
             </li>
           ))}

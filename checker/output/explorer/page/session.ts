@@ -1,10 +1,9 @@
 /**
- * Keeps the explorer's view settings and current trace in `sessionStorage`, so that they survive the reload that follows a change to the
+ * Keeps the explorer's view settings in `sessionStorage`, so that they survive the reload that follows a change to the
  * model.
  */
 
 import { useState } from 'preact/hooks';
-import type { NamedPath } from '../named-path.ts';
 
 /** None of this is ever in a link or a file, so a watch expression runs only if it was typed in this tab. */
 interface Session {
@@ -12,11 +11,13 @@ interface Session {
   folded: Record<string, boolean>;
   /** The scale of the chart; `legible` fits it as far as its labels can still be read. */
   zoom: number | 'fit' | 'legible';
-  /** The user's path with the names of its transitions, and the URL fragment that it belongs to. */
-  trace?: (NamedPath & { address: string }) | undefined;
+  /** The link to the saved trace that the explorer was started with. */
+  start?: string;
+  /** The descriptions of the steps in links, which have only their digests. */
+  descriptions: Record<string, string>;
 }
 
-export const session: Session = { watches: [], folded: {}, zoom: 'legible' };
+export const session: Session = { watches: [], folded: {}, zoom: 'legible', descriptions: {} };
 
 /** Like `useState`, for a part of the session. */
 export function useSession<Name extends keyof Session>(name: Name) {
@@ -26,9 +27,8 @@ export function useSession<Name extends keyof Session>(name: Name) {
 }
 
 /** Restores the session. It is stored only when the page is left, so a watch expression that hangs the page does not come back. */
-export function persistSession(key: string, currentTrace: () => Session['trace']): void {
+export function persistSession(key: string): void {
   Object.assign(session, JSON.parse(sessionStorage.getItem(key) ?? '{}'));
   sessionStorage.removeItem(key);
-  const serialise = () => JSON.stringify({ ...session, trace: currentTrace() });
-  addEventListener('pagehide', () => sessionStorage.setItem(key, serialise()));
+  addEventListener('pagehide', () => sessionStorage.setItem(key, JSON.stringify(session)));
 }

@@ -1,4 +1,4 @@
-/** The explorer's pane that shows the current state as tables of processes, messages in flight and faults. */
+/** The explorer's panes that show the current state as tables of processes, faults and messages in flight. */
 
 import type { JSX } from 'preact';
 import { addCount, groupBy } from '../../../language/collections.ts';
@@ -38,7 +38,6 @@ export function States({ node }: { readonly node: StateNode }): JSX.Element {
           }))}
         />
       ))}
-      <Network now={json} before={before} />
       <Table columns={[{ name: 'connections', now: endsOf(json), before: endsOf(before) }]} />
       <Table columns={[{ name: 'faults so far', now: faultsOf(json), before: faultsOf(before) }]} />
       <Table columns={[{ name: 'history', now: historyOf(json), before: historyOf(before) }]} />
@@ -91,36 +90,33 @@ function Table({ columns }: { readonly columns: readonly Column[] }): JSX.Elemen
   );
 }
 
-/** The messages in flight, each with the number of its copies. */
-function Network({ now, before }: Record<'now' | 'before', StateJson>): JSX.Element {
-  const [messages, old] = [messagesOf(now), messagesOf(before)];
+/** The messages in flight, each with the number of its copies. They have a pane of their own, so that a large state cannot hide them. */
+export function InFlight({ node }: { readonly node: StateNode }): JSX.Element {
+  const [messages, old] = [messagesOf(node.json), messagesOf((node.previous ?? node).json)];
   return (
-    <table>
-      <thead>
-        <tr>
-          <th colSpan={2}>in flight</th>
-        </tr>
-      </thead>
-      <tbody>
-        {[...messages].map(([key, count]) => {
-          const [route = '', message = ''] = key.split('\n');
-          return (
-            <tr key={key} class={count > (old.get(key) ?? 0) ? 'changed' : undefined}>
-              <th>{route}</th>
-              <td>
-                {message}
-                {count > 1 && ` ×${count}`}
-              </td>
+    <section class="in-flight" aria-label="In flight">
+      <table>
+        <tbody>
+          {[...messages].map(([key, count]) => {
+            const [route = '', message = ''] = key.split('\n');
+            return (
+              <tr key={key} class={count > (old.get(key) ?? 0) ? 'changed' : undefined}>
+                <th>{route}</th>
+                <td>
+                  {message}
+                  {count > 1 && ` ×${count}`}
+                </td>
+              </tr>
+            );
+          })}
+          {messages.size === 0 && (
+            <tr>
+              <td colSpan={2}>nothing</td>
             </tr>
-          );
-        })}
-        {messages.size === 0 && (
-          <tr>
-            <td colSpan={2}>nothing</td>
-          </tr>
-        )}
-      </tbody>
-    </table>
+          )}
+        </tbody>
+      </table>
+    </section>
   );
 }
 

@@ -60,3 +60,46 @@ test('the server rejects requests for another host name', async () => {
   expect(answer.statusCode).toBe(404);
   answer.destroy();
 });
+
+test('the server refuses requests from a page of another origin', async () => {
+  const paths: string[] = [];
+  const address = await serve(async (path) => String(paths.push(path)), 0);
+  const statusOf = (path: string, headers: Record<string, string>) =>
+    new Promise((resolve) =>
+      get(address + path, { headers }, (response) => resolve(response.resume().statusCode)),
+    );
+  const from = (site: string, dest: string) => ({ 'sec-fetch-site': site, 'sec-fetch-dest': dest });
+  for (const origin of ['https://other.example', 'http://127.0.0.1:1', 'null'])
+    expect(await statusOf('find', { origin })).toBe(403);
+  expect(await statusOf('find', from('cross-site', 'image'))).toBe(403);
+  expect(await statusOf('find', from('same-site', 'document'))).toBe(403);
+  expect(await statusOf('', from('cross-site', 'iframe'))).toBe(403);
+  expect(paths).toEqual([]);
+  expect(await statusOf('', from('cross-site', 'document'))).toBe(200);
+  const own = { ...from('same-origin', 'empty'), origin: new URL(address).origin };
+  expect(await statusOf('find', own)).toBe(200);
+});
+
+test('a search cancels the one before it, and reports its own error', async () => {
+  const respond = await explored('explore room');
+  const query = 'spec=room&shows=everybody+has+been+inside';
+  const [first, second] = await Promise.all([found(respond, query), found(respond, query)]);
+  expect(first.none).toContain('cancelled');
+  expect(second.found.choices).toHaveLength(4);
+  expect((await found(respond, `${query}&set=guests:99`)).none).toContain('guests');
+});
+
+test.each(['room', 'specs/room.ts'])(
+  'explore %s prints the error of a shared module once',
+  async (subject) => {
+    const load = () => {
+      throw new Error('Unexpected ")"');
+    };
+    const modules = { 'specs/room.ts': load, 'specs/hall.ts': load };
+    const files = new Map([['specs/room.ts', '']]);
+    const { code, err } = await run(['explore', subject], modules, { files });
+    expect(code).toBe(2);
+    expect(err).toMatch(/^specs\/room\.ts could not be loaded.*Unexpected/);
+    expect(err.match(/Unexpected/g)).toHaveLength(1);
+  },
+);

@@ -74,8 +74,12 @@ export async function served(args: readonly string[], cwd = process.cwd()) {
   const child = spawn(
     process.execPath,
     [resolve('checker/commands/cli/holds.mjs'), 'explore', ...args],
-    { cwd, stdio: ['ignore', 'pipe', 'inherit'] },
+    { cwd, stdio: ['ignore', 'pipe', 'pipe'] },
   );
+  let errors = '';
+  child.stderr?.on('data', (data) => {
+    errors += data;
+  });
   let said = '';
   const address = await new Promise<string>((found, failed) => {
     child.stdout?.on('data', (data) => {
@@ -83,11 +87,11 @@ export async function served(args: readonly string[], cwd = process.cwd()) {
       const [url] = /http:\S+/.exec(said) ?? [];
       if (url !== undefined) found(url);
     });
-    child.on('exit', () => failed(new Error(`The explorer has ended: ${said}`)));
+    child.on('exit', () => failed(new Error(`The explorer has ended: ${said}${errors}`)));
   });
   const end = async () => {
     child.kill();
     await once(child, 'exit');
   };
-  return { address, end };
+  return { address, end, errors: () => errors };
 }

@@ -1,6 +1,11 @@
 import { expect, test } from 'vitest';
 import { behaviour, invariant, spec, system } from '../../../../checker/index.ts';
-import { renumberPath, withNames } from '../../../../checker/output/explorer/named-path.ts';
+import {
+  linkFromText,
+  linkToText,
+  renumberPath,
+  withNames,
+} from '../../../../checker/output/explorer/named-path.ts';
 import { emptyPath } from '../../../../checker/output/explorer/path.ts';
 import { PathReplayer } from '../../../../checker/output/explorer/replayed-path.ts';
 
@@ -38,4 +43,17 @@ test('it stops where the outcome is gone, and does not take another', () => {
     path: { ...path, choices: [0], taken: 1, loop: undefined },
     problem: 'The model has changed, and step 2 of 2 (add) no longer applies.',
   });
+});
+
+test('a link finds its steps in a changed model, or says that they are gone', () => {
+  const link = linkFromText(linkToText(named), {});
+  expect(renumberPath(adding([10, 0, 5], [2, 3, 1]), link)?.path.choices).toEqual([0, 2]);
+  expect(renumberPath(adding([0, 10], [2]), link)?.problem).toBe(
+    'The model has changed, and step 2 of 2 no longer applies.',
+  );
+});
+
+test('of outcomes with the same state, an unchanged model takes the one that was chosen', () => {
+  const replayer = adding([0, 10], [1, 1]);
+  expect(renumberPath(replayer, withNames(replayer, path)!)?.path).toEqual(path);
 });

@@ -2,6 +2,12 @@ import { readdirSync, readFileSync } from 'node:fs';
 import { expect, test } from 'vitest';
 import { configure } from '../../../../checker/language/spec/configuration.ts';
 import {
+  linkFromText,
+  linkToText,
+  renumberPath,
+  withNames,
+} from '../../../../checker/output/explorer/named-path.ts';
+import {
   emptyPath,
   pathFromText,
   pathToText,
@@ -10,7 +16,10 @@ import {
 } from '../../../../checker/output/explorer/path.ts';
 import { pathOfTrace } from '../../../../checker/output/explorer/path-of-trace.ts';
 import { PathReplayer } from '../../../../checker/output/explorer/replayed-path.ts';
-import { traceOfPath } from '../../../../checker/output/explorer/trace-of-path.ts';
+import {
+  describeLostVerdict,
+  traceOfPath,
+} from '../../../../checker/output/explorer/trace-of-path.ts';
 import { traceFromJson } from '../../../../checker/output/render/trace-json.ts';
 import { runInMacrotask } from '../../../../checker/search/limits/macrotask.ts';
 import { allSpecs } from '../../../support/all-specs.ts';
@@ -67,6 +76,11 @@ test.each(traces.map((trace) => [trace.spec, trace] as const))(
       const { property, initial, loop } = trace;
       expect(traceOfPath(end, walk)).toMatchObject({ property, initial, ...(loop && { loop }) });
       expect(replayed.nodes).toHaveLength(trace.steps.length + 1);
+      expect(describeLostVerdict(replayed, traceOfPath(end, walk), walk.shows)).toBeUndefined();
+      const link = linkFromText(linkToText(withNames(replayer, walk)!), {});
+      expect(renumberPath(replayer, link)).toEqual({ path: pathFromText(pathToText(walk)) });
+      const undecided = { ...trace, property: { ...property, shows: 'pruned' } } as const;
+      if (name === 'raft') expect(pathOfTrace(configuration, undecided)?.shows).toBeUndefined();
     }),
 );
 

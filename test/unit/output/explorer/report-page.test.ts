@@ -1,0 +1,77 @@
+import { expect, test } from 'vitest';
+import {
+  behaviour,
+  invariant,
+  reachable,
+  type Spec,
+  spec,
+  system,
+} from '../../../../checker/index.ts';
+import { type Outside, run } from '../../commands/cli/fake-io.ts';
+
+const counter = (name: string, end: number) =>
+  system({ name, define: () => behaviour({ n: 0 }, { add: ({ n }) => n < end && { n: n + 1 } }) });
+
+const below = (name: string, end: number, limit: number, wanted = 1): Spec =>
+  spec(counter(name, end), {
+    about: 'a counter',
+    properties: [
+      invariant('it is small', ({ n }) => n < limit),
+      reachable('it counts', ({ n }) => n === wanted),
+    ],
+  });
+
+const SPECS = {
+  holds: below('holds', 2, 3),
+  violated: below('violated', 2, 2),
+  untested: below('untested', 2, 3, 7),
+  inconclusive: below('inconclusive', Infinity, Infinity),
+  broken: spec(system({ name: 'broken', define: () => JSON.parse('{') }), {
+    about: 'no model',
+    properties: [],
+  }),
+};
+
+async function reportOf(line: string, outside: Outside = {}): Promise<string> {
+  const args = `check ${line} --max-states 100 --report a.html`.split(' ');
+  const { files } = await run(args, Object.values(SPECS), outside);
+  return files.get('a.html') ?? '';
+}
+
+test.each([
+  ['holds', 'holds', /^HOLDS/, false],
+  ['holds violated', 'violated', /^VIOLATED \(violated\)$/, false],
+  ['holds inconclusive', 'inconclusive', /^INCONCLUSIVE.* \(inconclusive\)$/, true],
+  ['inconclusive untested holds', 'untested', /^UNTESTED.* \(untested\)$/, true],
+  ['holds broken', 'holds', /^NOT CHECKED, 1 spec without a verdict$/, true],
+  ['untested broken violated', 'violated', /^VIOLATED, 1 not checked \(violated\)$/, false],
+])('the report of "%s" opens on the spec %s', async (line, first, headline, isOpen) => {
+  const [, data = ''] = /json">(.*)<\/script>/.exec(await reportOf(line)) ?? [];
+  expect(JSON.parse(data)).toMatchObject({
+    start: { spec: first },
+    report: { headline: expect.stringMatching(headline), isOpen },
+  });
+});
+
+test('an old report does not survive a command that ends without a verdict', async () => {
+  const files = new Map([['a.html', await reportOf('holds')]]);
+  const page = await reportOf('missing', { files });
+  expect(page).toContain('Report: NOT CHECKED');
+  expect(page).not.toContain('HOLDS');
+});
+
+test('it is gone before the search begins, which may be killed', async () => {
+  const files = new Map([['a.html', await reportOf('holds')]]);
+  let duringSearch: string | undefined;
+  const check = () => {
+    duringSearch = files.get('a.html');
+    throw new Error('killed');
+  };
+  await reportOf('holds', { files, check });
+  expect(duringSearch).toContain('Report: NOT CHECKED');
+});
+
+test('such a command leaves any other file alone', async () => {
+  const own = '<!doctype html>\n<title>My page</title>\n';
+  expect(await reportOf('missing', { files: new Map([['a.html', own]]) })).toBe(own);
+});
