@@ -18,6 +18,8 @@ const providers: object = Reflect.get(hooks ?? {}, 'asyncWrapProviders') ?? {};
 
 /** Callbacks for operations whose end cannot be observed. */
 interface UntrackedWork {
+  /** Is offered each resource first, and returns whether it has dealt with it. */
+  intercept(type: string, resource: object): boolean;
   /** The code has started a thread. */
   onThread(): void;
   /** The code has started an operation that it will probably wait for. */
@@ -37,6 +39,7 @@ export class PendingOperations {
     this.#hook = hooks?.createHook({
       init: (id, type, _, resource) => {
         if (INERT.includes(type) || currentRuntime()?.live === undefined) return;
+        if (untracked.intercept(type, resource)) return;
         if (type === 'WORKER') untracked.onThread();
         else if (type === 'ZLIB') untracked.onOperation();
         else if (type === 'Timeout') untracked.onTimer();

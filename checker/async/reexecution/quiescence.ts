@@ -30,6 +30,8 @@ export async function pollUntil(isTrue: () => boolean, timeout = TIMEOUT): Promi
 export class Quiescence {
   /** Whether the code has started work in this execution whose end Holds cannot see. */
   hasUntrackedWork = false;
+  /** See `UntrackedWork`. */
+  intercept: ((type: string, resource: object) => boolean) | undefined;
   readonly #work: PendingOperations;
   /** Counts what the code does that the scheduler sees: requests, timers and ends of tasks. */
   #events = 0;
@@ -38,12 +40,18 @@ export class Quiescence {
 
   constructor(reject: (error: ModelError) => void) {
     this.#work = new PendingOperations({
+      intercept: (type, resource) => this.intercept?.(type, resource) === true,
       onThread: () => reject(new ModelError(THREAD)),
       onOperation: this.noteUntrackedWork,
       onTimer: () => {
         this.hasUntrackedWork = true;
       },
     });
+  }
+
+  /** Whether the code may be waiting for a real operation. */
+  get isBusy(): boolean {
+    return this.#work.isPending || this.#untrackedAt === this.#events;
   }
 
   start = (): void => this.#work.start();

@@ -46,6 +46,8 @@ export interface LiveHooks {
   abortSearch(error: ModelError): void;
   /** The code has sent a message to another thread or process, as `import()` does, and may wait for the reply. */
   noteMessage(): void;
+  /** The in-memory network, if the tasks are its nodes. */
+  network(): { carries(url: string): boolean } | undefined;
 }
 
 /** The runtime of the running code, and the first error that must end the search. */

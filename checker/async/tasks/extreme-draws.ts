@@ -30,6 +30,10 @@ export class StepDraws {
   count = 0;
   #extreme: ExtremeDraw | undefined;
 
+  get hasExtreme(): boolean {
+    return this.#extreme !== undefined;
+  }
+
   beginStep(extreme?: ExtremeDraw): void {
     this.count = 0;
     this.#extreme = extreme;

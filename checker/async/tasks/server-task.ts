@@ -27,3 +27,10 @@ export function rejectServerInstance(task: string, value: unknown, hasTakenSteps
     `${task} returns an instance of ${prototype.constructor.name || 'a class'}, whose methods Holds would never call. To make the task a server, return a plain object with a function for each request, as in { ann: () => server.book('ann') }. Otherwise return plain data.`,
   );
 }
+
+/** A node of a network lives on, whatever its function returns. A server or a socket, as from `listen` or `connect`, exposes nothing. */
+export function asNode(task: string, value: unknown): ServerTask {
+  if (isPlain(value)) return value;
+  if (typeof Object(value).on !== 'function') rejectServerInstance(task, value, false);
+  return {};
+}

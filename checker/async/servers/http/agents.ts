@@ -19,7 +19,9 @@ export function redirectAgents(): void {
       return connectToFake(origin, live).setTimeout(self === globalAgent ? 0 : (timeout ?? 0));
     });
     // A server would handle the next request on the connection in the context of the task that opened it.
-    wrapMethod(Agent.prototype, 'keepSocketAlive', () => false);
+    wrapMethod(Agent.prototype, 'keepSocketAlive', ({ live }, { args, original }) =>
+      live?.network() ? original(...args) : false,
+    );
   }
 }
 

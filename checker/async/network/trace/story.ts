@@ -1,0 +1,141 @@
+/** Turns the log of an execution into the steps of a protocol, which reports and diagrams show with lanes and arrows. */
+
+import { joinNames } from '../../../language/values/format.ts';
+import type { StateJson, Transition } from '../../../search/semantics/transition.ts';
+import type { Execution } from '../../reexecution/execution.ts';
+import type { Story } from '../../reexecution/network-hooks.ts';
+import { messageOf } from '../../tasks/status.ts';
+import { fold, type Line } from './folding.ts';
+import type { Journal, Message } from './journal.ts';
+import { UPGRADED } from './wire-text.ts';
+
+type Step = Story['path']['steps'][number] & Story['messages'][number];
+
+export function storyOf(journal: Journal, { tasks }: Execution, first: StateJson): Story {
+  const processes = tasks.map(({ name }) => name);
+  const { initial, lines, heartbeats } = fold(journal, processes, first);
+  const writer = new StoryWriter(initial);
+  for (const line of lines) writer.add(line);
+  const { steps, silentStep } = writer;
+  const causes = tasks.flatMap(({ failures }) =>
+    [...failures.values()].flatMap(({ error }) => {
+      const { cause } = Object(error);
+      return cause ? `The cause of "${messageOf(error)}" is: ${messageOf(cause)}` : [];
+    }),
+  );
+  const omitted = `${heartbeats} ${heartbeats === 1 ? 'round' : 'rounds'} of heartbeats or other timers without effect ${heartbeats === 1 ? 'is' : 'are'} not shown`;
+  return {
+    processes,
+    path: { initial, steps: steps.map(({ transition, state }) => ({ transition, state })) },
+    messages: steps.map(({ transition: _, state: __, ...messages }) => messages),
+    pending: heartbeats > 0 ? [{ task: '', text: omitted }] : [],
+    notes: causes,
+    remedy: silentStep === undefined ? undefined : silenceRemedy(silentStep),
+  };
+}
+
+class StoryWriter {
+  readonly steps: Step[] = [];
+  /** The number of the first step with a fault of which a node is not told. */
+  silentStep: number | undefined;
+  /** The number of the step that has sent each write. */
+  readonly #sentAt = new Map<Message, number>();
+  #state: StateJson;
+
+  constructor(initial: StateJson) {
+    this.#state = initial;
+  }
+
+  add(line: Line): void {
+    const { lane, received = [], transition, silent } = line;
+    const writes = received.filter(isArrow);
+    for (const message of writes.slice(0, -1))
+      this.#push({ ...this.#arrival(message), mark: MERGED, state: this.#state, sent: [] });
+    const last = writes.at(-1);
+    const sent = line.sent.filter((message) => isArrow(message) && !message.isUnwanted);
+    for (const message of sent) this.#sentAt.set(message, this.steps.length + 1);
+    const lost = [...line.lost, ...sent.filter(({ isUndeliverable }) => isUndeliverable)];
+    const remark = remarkOn(line);
+    this.#push({
+      ...(last ? this.#arrival(last) : { transition: transition ?? action(lane, textOf(line)) }),
+      ...(remark && { mark: remark }),
+      state: line.state,
+      sent: sent.map(envelopeOf),
+      ...(lost.length > 0 && { lost: lost.flatMap((message) => this.#loss(message)) }),
+    });
+    if (silent.length > 0) this.silentStep ??= this.steps.length;
+  }
+
+  #push(step: Step): void {
+    this.steps.push(step);
+    this.#state = step.state;
+  }
+
+  #arrival(message: Message): Pick<Step, 'transition' | 'sentAt'> {
+    const { from, to: process } = message;
+    return {
+      transition: { kind: 'deliver', process, from, message: envelopeOf(message).message },
+      sentAt: this.#sentAt.get(message) ?? 0,
+    };
+  }
+
+  #loss(message: Message): NonNullable<Step['lost']> {
+    const { from, isUndeliverable } = message;
+    const sentAt = this.#sentAt.get(message);
+    if (sentAt === undefined) return [];
+    return [{ ...envelopeOf(message), from, sentAt, ...(isUndeliverable && { isUndeliverable }) }];
+  }
+}
+
+const MERGED = 'in one read with the next message';
+
+const isArrow = ({ kind, text }: Message): boolean => kind === 'data' && text !== UPGRADED;
+
+const envelopeOf = ({ to, text }: Message) => ({ to, message: { kind: text } });
+
+const action = (lane: string | undefined, text: string): Transition =>
+  lane === undefined
+    ? { kind: 'action', action: 'clock', words: text }
+    : { kind: 'act', process: lane, action: text };
+
+const EVENTS: Readonly<Record<Message['kind'], (peer: string) => string>> = {
+  connect: (peer) => `accepts a connection from ${peer}`,
+  accepted: (peer) => `is connected to ${peer}`,
+  refused: (peer) => `gets ECONNREFUSED from ${peer}`,
+  data: (peer) => `has an open WebSocket to ${peer}`,
+  end: (peer) => `sees ${peer} end the connection`,
+  reset: (peer) => `finds its connection to ${peer} reset`,
+  timeout: (peer) => `gets no answer from ${peer}`,
+};
+
+/** The log appends the end of a request, or an uncaught error, to the text of a line. */
+function textOf(line: Line): string {
+  const [event] = line.received ?? [];
+  const text = event ? EVENTS[event.kind](event.from) + line.text : line.text;
+  return [text, ...diallingIn(line)].join(', ');
+}
+
+function diallingIn({ sent }: Line): readonly string[] {
+  const peers = new Set(sent.flatMap(({ kind, to }) => (kind === 'connect' ? to : [])));
+  return peers.size > 0 ? [`dials ${joinNames([...peers])}`] : [];
+}
+
+function remarkOn(line: Line): string {
+  const { received = [], framing, silent, remark, text, transition } = line;
+  const last = received.findLast(isArrow);
+  const isTextShown = last === undefined && transition === undefined;
+  return [
+    last?.part,
+    last && framing === 'split' && 'one byte at a time',
+    last && framing === 'shifted' && 'in two reads',
+    remark,
+    silent.length > 0 && `${joinNames(silent)} ${silent.length > 1 ? 'are' : 'is'} not told`,
+    ...(isTextShown ? [] : diallingIn(line)),
+    !isTextShown && text.replace(/^(restarts)?(, )?/, ''),
+  ]
+    .filter(Boolean)
+    .join(', ');
+}
+
+const silenceRemedy = (step: number): string =>
+  `This needs the silent break of step ${step}, which only a write or a keep-alive reveals. If you assume that every break is reported, write this in inEveryOrder:\n  network: { silentBreaks: false },`;

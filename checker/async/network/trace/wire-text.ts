@@ -1,0 +1,109 @@
+/** Describes the writes in one direction of a connection: HTTP by its first line and body, WebSocket frames unmasked, and text as text. */
+
+import { ModelError, thrownMessage } from '../../../language/errors.ts';
+import { redactProse } from '../../../language/values/secrets.ts';
+import { truncateLine } from '../../tasks/step-text.ts';
+import type { NetworkOptions } from '../types.ts';
+
+const HTTP_HEAD = /^(?:([A-Z]+ \S+) HTTP\/1\.[01]|HTTP\/1\.[01] (\d{3})[^\r]*)\r\n/;
+const CONTROL_FRAMES: Readonly<Record<number, string>> = { 8: 'close', 9: 'ping', 10: 'pong' };
+const MAX_LENGTH = 56;
+
+/** Secrets are hidden before a text is shortened, within this many bytes. */
+const MAX_EXAMINED = 8192;
+
+/** The description of a response that only completes a WebSocket handshake. */
+export const UPGRADED = 'WebSocket accepted';
+
+export class WireText {
+  readonly #describe: NetworkOptions['describe'];
+  #mode: 'plain' | 'chunks' | 'frames' = 'plain';
+  /** The beginning of a chunk or frame whose rest has not been written. */
+  #rest: Buffer = Buffer.alloc(0);
+
+  constructor(describe: NetworkOptions['describe']) {
+    this.#describe = describe;
+  }
+
+  /** Call it for each write, in order. */
+  next(write: Buffer): string {
+    const texts: string[] = [];
+    this.#rest = Buffer.concat([this.#rest, write]);
+    for (let part = this.#part(); part; part = this.#part()) {
+      this.#rest = this.#rest.subarray(part.size);
+      if (part.text !== '') texts.push(part.text);
+    }
+    const nothing = this.#rest.length > 0 ? 'the start of a message' : 'the end of the body';
+    return truncateLine(redactProse(texts.join(' ')), MAX_LENGTH) || nothing;
+  }
+
+  #part(): Part | undefined {
+    const bytes = this.#rest;
+    if (bytes.length === 0) return undefined;
+    if (this.#mode === 'frames') return this.#frame(bytes);
+    if (this.#mode === 'chunks') return this.#chunk(bytes);
+    return this.#head(bytes) ?? { size: bytes.length, text: this.#payload(bytes) };
+  }
+
+  #head(bytes: Buffer): Part | undefined {
+    const end = bytes.indexOf('\r\n\r\n');
+    const head = bytes.toString('latin1', 0, Math.max(0, end + 2));
+    const [match, request, status] = HTTP_HEAD.exec(head) ?? [];
+    if (match === undefined) return undefined;
+    const isUpgrade = /^upgrade: *websocket/im.test(head);
+    if (isUpgrade) this.#mode = 'frames';
+    else if (/^transfer-encoding:.*chunked/im.test(head)) this.#mode = 'chunks';
+    const upgrade = request ? `WebSocket ${request.replace(/^GET /, '')}` : UPGRADED;
+    return { size: end + 4, text: isUpgrade ? upgrade : (request ?? `HTTP ${status}`) };
+  }
+
+  /** RFC 9112, section 7.1. */
+  #chunk(bytes: Buffer): Part | undefined {
+    const start = bytes.indexOf('\r\n') + 2;
+    if (start < 2) return undefined;
+    const length = Number.parseInt(bytes.toString('latin1', 0, start), 16) || 0;
+    const size = length === 0 ? bytes.indexOf('\r\n\r\n') + 4 : start + length + 2;
+    if (size < 4 || size > bytes.length) return undefined;
+    if (length === 0) this.#mode = 'plain';
+    return { size, text: length === 0 ? '' : this.#payload(bytes.subarray(start, start + length)) };
+  }
+
+  /** RFC 6455, section 5.2. */
+  #frame(bytes: Buffer): Part | undefined {
+    const [first = 0, second = 0] = bytes;
+    const lengthBytes = { 126: 2, 127: 8 }[second & 127] ?? 0;
+    const maskAt = 2 + lengthBytes;
+    const start = maskAt + (second & 128 ? 4 : 0);
+    if (bytes.length < start) return undefined;
+    const used = Math.min(lengthBytes, 6);
+    const size = start + (used === 0 ? second & 127 : bytes.readUIntBE(maskAt - used, used));
+    if (bytes.length < size) return undefined;
+    const mask = bytes.subarray(maskAt, start);
+    const payload = bytes.subarray(start, size).map((byte, index) => byte ^ (mask[index % 4] ?? 0));
+    const control = CONTROL_FRAMES[first & 15];
+    return { size, text: control ? `WebSocket ${control}` : this.#payload(Buffer.from(payload)) };
+  }
+
+  #payload(bytes: Buffer): string {
+    try {
+      return String(this.#describe?.(Buffer.from(bytes)) ?? plainText(bytes));
+    } catch (error) {
+      throw new ModelError(`network.describe failed: ${thrownMessage(error)}`, { cause: error });
+    }
+  }
+}
+
+interface Part {
+  readonly size: number;
+  readonly text: string;
+}
+
+/** Text in quotes. In other bytes, the runs of text stay readable, also so that a secret among them is recognised. */
+function plainText(all: Buffer): string {
+  const bytes = all.subarray(0, MAX_EXAMINED);
+  const text = new TextDecoder().decode(bytes, { stream: bytes.length < all.length });
+  if (!/[^\P{C}\r\n\t]|\uFFFD/u.test(text)) return `‹${text.replaceAll(/\r?\n/g, '⏎')}›`;
+  const hex = (run: string) => Buffer.from(run, 'latin1').toString('hex');
+  const runs = bytes.toString('latin1').split(/([ -~]{4,})/);
+  return runs.map((run, index) => (index % 2 ? `‹${run}›` : run && `0x${hex(run)}`)).join('');
+}
