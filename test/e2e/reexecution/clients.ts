@@ -9,10 +9,7 @@ export const ignore = () => {};
 /** The violated property or the outcome, and then the codes of the warnings, apart from those about the tasks' timers. */
 export async function verdictOf(situation: Situation): Promise<string> {
   const { outcome, counterexample, diagnostics } = await checkSituation(situation);
-  // Other files test the warnings about timers.
-  const codes = diagnostics
-    .filter(({ code, subject }) => !code.includes('timer') && subject !== 'late starts')
-    .map(({ code }) => code);
+  const codes = diagnostics.map(({ code }) => code);
   return [counterexample?.property ?? outcome, ...codes].join(', ');
 }
 

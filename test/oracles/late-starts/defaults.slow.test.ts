@@ -1,7 +1,7 @@
 /** The default settings find the timing bugs of everyday programs, and their counterexamples happen in plain Node.js. */
 
 import { describe, expect, test } from 'vitest';
-import { expectVerdict } from '../../e2e/verdicts/expect-verdict.ts';
+import { expectVerdict, withPrintedAccept } from '../../e2e/verdicts/expect-verdict.ts';
 import { isOkInNode, stepsIn } from './plain-node.ts';
 import type { Program } from './programs.ts';
 import { checkProgram, specOfProgram } from './specs.ts';
@@ -64,6 +64,17 @@ describe.each([false, true])('live: %s', (isLive) => {
     ['above 0.9999', () => Math.random() > 0.9999],
   ])('a branch on a random number %s is taken', async (_, isRare) => {
     expect(await verdictsOf(sampled(isRare), isLive)).toEqual(['VIOLATED', 'HOLDS']);
+  });
+
+  test('a timeout that escapes by design holds after either line that its report prints', async () => {
+    const escaping = payment(() => undefined);
+    const options = { isFixed: true, isLive };
+    const subject = specOfProgram(escaping, options);
+    await expectVerdict(
+      withPrintedAccept(subject, await expectVerdict(subject, 'VIOLATED')),
+      'HOLDS',
+    );
+    await expectVerdict(specOfProgram(escaping, { ...options, faults: { slowCall: 0 } }), 'HOLDS');
   });
 
   test('a spec that assumes fast calls holds after the line that its report prints', async () => {

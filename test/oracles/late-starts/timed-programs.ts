@@ -564,6 +564,5 @@ const timedHandler = program({
 export const CORRECT: Readonly<Record<string, Program>> = {
   optimisticRetries,
   timedHandler,
-  escapingTimeout: payment(() => undefined),
   lockOfThree: lockWithLifetime(['ann', 'bob', 'cem']),
 };
