@@ -161,7 +161,10 @@ describe('other features', () => {
       rounds: integer(1, { from: 1, to: 2 }),
     };
     const variants = { 'two-traitors': { set: { traitors: 2 }, violates: 'agreement' } };
-    const { text } = await checkCommand(voting({ model: { parameters }, settings: { variants } }));
+    const accept = { 'variant-not-caught': 'this model ignores the parameter' };
+    const { text } = await checkCommand(
+      voting({ model: { parameters }, settings: { variants, accept } }),
+    );
     expect(text).toContain('HOLDS');
     expect(text).not.toContain('larger sizes');
   });

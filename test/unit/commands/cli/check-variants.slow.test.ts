@@ -92,8 +92,7 @@ describe('the report', () => {
 
   test('explains a missed variant', async () => {
     expect(await textOf(sameSpec(true))).toMatchInlineSnapshot(`
-      "  ! no write is lost (holds, but see below)
-        ! 0 of 1 planted bug caught
+      "  ! 0 of 1 planted bug caught
 
         ! test/unit/commands/cli/weak-specs.ts:75  [variant-not-caught: bug]
           The variant bug must violate "no write is lost", but within these bounds it does not. The spec
@@ -102,10 +101,11 @@ describe('the report', () => {
         Branch coverage was not measured, because Holds did not load the model itself.
 
         Search: breadth-first (4 distinct states), without symmetry reduction.
-        No execution within these bounds violates a property.
-        Read the warnings above before you trust this.
+        No violation was found, but the pass does not count because of variant-not-caught. Remove the
+        cause or, if it is harmless, add to the spec:
+            accept: { 'variant-not-caught: bug': 'the reason' },
 
-        HOLDS  store, with 1 warning  1 planted bug was not caught"
+        UNTESTED  store, with 1 warning  1 planted bug was not caught"
     `);
   });
 
@@ -140,7 +140,7 @@ const counterSpec = (limit: number, mayRise = (_: number) => true): Spec =>
 
 test('a spec can accept the warning', async () => {
   const accepted = { ...sameSpec(true), accept: { 'variant-not-caught: bug': 'for later' } };
-  expect(await check(accepted, ['--strict'])).toMatchObject({ ...MISSED, warnings: [] });
+  expect(await check(accepted, ['--strict'])).toMatchObject({ ...MISSED, code: 0, warnings: [] });
 });
 
 test.each(['--set writes=2', '--scope only', '--strategy dfs', '--engine reference', '--for 1s'])(

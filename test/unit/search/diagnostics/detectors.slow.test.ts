@@ -45,10 +45,12 @@ async function expectAlike(code: string, specWith: (nodes: number) => Spec) {
   for (const way of widening) ways.set(way, own(await json(1, 'late --for 10m --keep kept.json')));
   const expected = own(await json(1, 'late --set nodes=2'));
   expect(expected).toHaveLength(1);
-  // The verdict is about the declared scopes, so a larger search does not void it.
+  // The verdict is about the declared scopes, so a larger search does not void it. The declared ones have no properties either.
   const mild = expected.map(({ voidsPass: _, ...warning }) => warning);
   for (const [way, warnings] of ways)
-    expect(warnings, way).toEqual(widening.includes(way) ? mild : expected);
+    expect(warnings, way).toEqual(
+      widening.includes(way) && code !== 'no-properties' ? mild : expected,
+    );
 }
 
 test.each(Object.entries(LATE_MISTAKES))('%s is alike in every way', async (code, specWith) => {

@@ -228,7 +228,8 @@ test('a choice may depend on the order of a Set only if fairness does not depend
       input: {follower-1, follower-2}
       one result: {follower-1, follower-2}, follower-1 ← {kind copy}, choice 0 or {follower-1, follower-2}, follower-2 ← {kind copy}, choice 1
       another: {follower-1, follower-2}, follower-1 ← {kind copy}, choice 1 or {follower-1, follower-2}, follower-2 ← {kind copy}, choice 0
-    Equal sets, maps and objects may iterate in different orders. If the real system has a fixed order, sort the items that you read from them, or use a List, an OrderedSet or an OrderedMap. If it may use any order, return one alternative for each, with allOrders. In a mutable role, remove unordered.]
+    Equal sets, maps and objects may iterate in different orders. If the real system has a fixed order, sort the items that you read from them, or use a List, an OrderedSet or an OrderedMap. If it may use any order, return one alternative for each, with allOrders. In a mutable role, remove unordered.
+    Process ids cannot be sorted. To choose between processes, see "Breaking ties by process id" in docs/how-to/recipes-for-protocols.md.]
   `);
 });
 

@@ -61,8 +61,8 @@ test('a report does not say that every branch ran if a handler never did', async
     'test/unit/search/diagnostics/coverage/idle-handlers.ts',
     '--details',
   ]);
-  expect(code).toBe(0);
-  expect(out).toMatch(/HOLDS {2}silent.* no handler ever ran\n/);
+  expect(code).toBe(1);
+  expect(out).toMatch(/UNTESTED {2}silent.* no handler ever ran\n/);
   expect(out).toContain('[handler-never-ran: idle add]');
   expect(out).not.toContain('every branch');
 });
