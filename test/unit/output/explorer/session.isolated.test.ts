@@ -151,7 +151,7 @@ inBrowser('a violation on a pruned step survives a reload, and names its bound',
   await click('n is not 2');
   await isAt(page, 'step 2 of 2');
   await page.reload();
-  await sees('Violated: n is not 2, one step beyond the bound sum ≤ 1');
+  await sees('Violated one step beyond the bound sum ≤ 1: n is not 2');
   await expectMarked('n is not 2');
   expect(await texts('.message.changed')).toEqual([]);
 });
