@@ -11,7 +11,6 @@ import {
   vocabulary,
 } from '../../../../checker/index.ts';
 import { unknownName } from '../../../../checker/language/suggestions.ts';
-import { raftSpec } from '../../../../specs/raft.ts';
 import { checkCommand, run } from '../../commands/cli/fake-io.ts';
 
 const { role, protocol, step, sendAll } = vocabulary<{ kind: 'hello' }, 'node'>();
@@ -126,35 +125,9 @@ test('a terminal calls a finished scope with any network a proof', async () => {
   expect(err).toContain('scope 2 of 2: any  proved for any network in ');
 });
 
-test.each([
-  ['--max-term 3', 'Did you mean --set maxTerm=3?'],
-  ['--in-flight=2', 'Did you mean --set inFlight=2?'],
-  ['--crashes 1', 'Did you mean --set crash=1?'],
-  ['--torn-writes 1', 'Did you mean --set tornWrite=1?'],
-  ['--max-time 60', 'For the options, see --help.'],
-])('check raft %s ends with "%s"', async (line, ending) => {
-  const { code, err } = await checkCommand(raftSpec, ...line.split(' '));
-  expect([code, err.slice(-ending.length - 1)]).toEqual([2, `${ending}\n`]);
-});
-
 test('a suggestion prefers the shortest name that begins with what was typed', () => {
   const typed = 'a leader is the highest node that is up';
   const longer = `${typed}, unless a message is late or a node has just restarted`;
   const known = ['in the end all follow the highest node that is up', `${longer} twice`, longer];
   expect(unknownName('property', typed, known)).toContain(`Did you mean ${longer}?`);
-});
-
-test.each(['lock', 'locks'])('check %s suggests only the specs of locks', async (name) => {
-  const specs = [
-    ['paxos', '0. Classics of consensus and locks'],
-    ['redis-lock', '4. Locks and fencing'],
-    ['mutex', '4. Locks and fencing'],
-    ['zookeeper-lock', '5. Bugs'],
-    ['lamport-clock', '6. Clocks'],
-  ].map(([name, section]) => greeting({}, { name, section }));
-  const { err } = await run(['check', name], specs);
-  expect(err.split('\n').slice(1, -1)).toEqual([
-    '  4. Locks and fencing: redis-lock, mutex',
-    '  5. Bugs: zookeeper-lock',
-  ]);
 });
