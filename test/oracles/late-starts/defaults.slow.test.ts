@@ -24,19 +24,27 @@ const BROKEN = [
 /** `FakeRedis` is always snapshotted. */
 const executorsOf = ({ usesRedis }: Program) => (usesRedis ? [false] : [false, true]);
 
-const verdictsOf = (program: Program, isLive: boolean, set = {}) =>
+const verdictsOf = (program: Program, isLive: boolean) =>
   Promise.all(
     [false, true].map(
-      async (isFixed) => (await checkProgram(program, { isFixed, isLive, set })).verdict,
+      async (isFixed) => (await checkProgram(program, { isFixed, isLive })).verdict,
     ),
   );
 
 describe.each(BROKEN)('%s', (_, program, budget) => {
-  test.each(executorsOf(program))(`the bug needs ${budget} (live: %s)`, async (isLive) => {
-    expect(await verdictsOf(program, isLive)).toEqual(['VIOLATED', 'HOLDS']);
-    const without = await checkProgram(program, { isFixed: false, isLive, set: { [budget]: 0 } });
+  test(`the bug needs ${budget}, and the correction holds`, async () => {
+    expect(await verdictsOf(program, false)).toEqual(['VIOLATED', 'HOLDS']);
+    const without = await checkProgram(program, { isFixed: false, set: { [budget]: 0 } });
     expect(without.verdict).toBe('HOLDS');
   });
+
+  test.skipIf(program.usesRedis)(
+    'live fakes give the same verdicts',
+    { tags: ['full'] },
+    async () => {
+      expect(await verdictsOf(program, true)).toEqual(['VIOLATED', 'HOLDS']);
+    },
+  );
 
   // test/e2e/reexecution/late-starts.isolated.test.ts runs the others.
   test.skipIf(program.usesRedis)('the counterexample happens in plain Node.js', async () => {
@@ -49,7 +57,7 @@ test.each(
   Object.entries(CORRECT).flatMap(([name, program]) =>
     executorsOf(program).map((isLive) => [name, isLive, program] as const),
   ),
-)('%s holds without an edit (live: %s)', async (_, isLive, program) => {
+)('%s holds without an edit (live: %s)', { tags: ['full'] }, async (_, isLive, program) => {
   expect((await checkProgram(program, { isFixed: true, isLive })).verdict).toBe('HOLDS');
 });
 
