@@ -1,6 +1,7 @@
 import type { ModelInstance } from '../../language/model/instance.ts';
 import { type Fairness, strong, weak } from '../../language/property/fairness.ts';
 import { isFaultName } from '../../language/spec/faults.ts';
+import { isTimingBudget } from '../../language/spec/timing-budgets.ts';
 import { isFault } from '../semantics/configured-system.ts';
 import { FairTerms } from '../semantics/fairness-class.ts';
 import type { Transition } from '../semantics/transition.ts';
@@ -28,9 +29,11 @@ export function findUnfairSteps(
   check: (fairness: Fairness) => readonly FairnessCheck[],
 ): readonly UnfairStep[] {
   const fairTerms = new FairTerms(model);
-  // The faults of async code are actions.
+  // The faults and the waits of async code are actions.
   const isInjected = (step: Transition) =>
-    'isAsync' in model ? isFaultName(actionOf(step)) : isFault(step);
+    'isAsync' in model
+      ? isFaultName(actionOf(step)) || isTimingBudget(actionOf(step))
+      : isFault(step);
   const steps = cycle
     .flatMap(({ enabled }) => enabled)
     .filter(({ transition }) => !isInjected(transition) || actionOf(transition) === 'restart')
