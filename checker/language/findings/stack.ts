@@ -48,6 +48,14 @@ export function userFrames(error: unknown): readonly StackFrame[] {
   });
 }
 
+/** The name of the innermost function of a package in a stack, for a package whose sources are not installed. */
+export function packageFunction(error: unknown): string | undefined {
+  const frame = framesOf(error).find(
+    ({ script, line }) => script === ownScript() && isInUserPackage?.(line),
+  );
+  return frame && functionName(frame.name);
+}
+
 /** Whether the innermost call in a stack, apart from those in built-in functions, lies in the user's files. */
 export function beginsInUserCode(error: unknown): boolean {
   const [frame] = framesOf(error);

@@ -47,6 +47,10 @@ export function replaceNet(patches: ReplacedMethods, current: () => Machine): vo
     return socket.connecting ? socket.once('connect', reset) : reset();
   });
   replaceListen(patches, current);
+  // Servers such as Fastify do this before they listen.
+  patches.replace(dns, 'lookup', (_, args, original) =>
+    args[0] === 'localhost' ? answerLookup(current(), 'looks up', args) : original(...args),
+  );
 }
 
 function replaceListen(patches: ReplacedMethods, current: () => Machine): void {
@@ -97,22 +101,23 @@ function normalise(args: readonly unknown[]): readonly [AddressOptions, ...unkno
 /** Runs a function of Node.js that looks a host up, and answers in place of DNS. */
 function withNodeNames(machine: Machine, verb: string, host: unknown, run: () => unknown) {
   const { lookup } = dns;
-  const addressOf = (name: string) => machine.network.requireAddress(machine.task, verb, name);
-  if (typeof host === 'string' && net.isIP(host)) addressOf(host);
-  const answer = (name: string, ...rest: readonly unknown[]) => {
-    const options: LookupOptions = rest.length > 1 ? Object(rest[0]) : {};
-    const found = addressOf(name);
-    const address = options.family === 6 && net.isIPv4(found) ? `::ffff:${found}` : found;
-    const family = net.isIP(address);
-    const result = options.all ? [[{ address, family }]] : [address, family];
-    const reply = () => Reflect.apply(Object(rest.at(-1)), undefined, [null, ...result]);
-    if (net.isIP(name)) process.nextTick(reply);
-    else machine.queue('pending', inCurrentContext(reply));
-  };
-  Reflect.set(dns, 'lookup', answer);
+  if (typeof host === 'string' && net.isIP(host))
+    machine.network.requireAddress(machine.task, verb, host);
+  Reflect.set(dns, 'lookup', (...args: readonly unknown[]) => answerLookup(machine, verb, args));
   try {
     return run();
   } finally {
     Reflect.set(dns, 'lookup', lookup);
   }
+}
+
+function answerLookup(machine: Machine, verb: string, [name, ...rest]: readonly unknown[]): void {
+  const options: LookupOptions = rest.length > 1 ? Object(rest[0]) : {};
+  const found = machine.network.requireAddress(machine.task, verb, String(name));
+  const address = options.family === 6 && net.isIPv4(found) ? `::ffff:${found}` : found;
+  const family = net.isIP(address);
+  const result = options.all ? [[{ address, family }]] : [address, family];
+  const reply = () => Reflect.apply(Object(rest.at(-1)), undefined, [null, ...result]);
+  if (net.isIP(String(name))) process.nextTick(reply);
+  else machine.queue('pending', inCurrentContext(reply));
 }

@@ -6,8 +6,9 @@ import http from 'node:http';
 import net from 'node:net';
 import { describe, expect, onTestFinished, test } from 'vitest';
 import { check } from '../../../../checker/commands/library/check.ts';
+import { freePort } from '../../../support/servers.ts';
 import { host, type Log, SCENES, type Scene } from './scenes.ts';
-import { freePort, listening, outcomesOf, PORT, sleep, specOf } from './support.ts';
+import { listening, outcomesOf, PORT, sleep, specOf } from './support.ts';
 
 /** The events in the usual order. */
 async function inMemory({ server, client }: Scene): Promise<string> {

@@ -1,6 +1,6 @@
 // No byte of a check may reach a real socket. Each attempt aims at a listener of this file on the loopback address.
 import { createSocket } from 'node:dgram';
-import dns, { lookup } from 'node:dns';
+import dns from 'node:dns';
 import { once } from 'node:events';
 import http from 'node:http';
 import http2 from 'node:http2';
@@ -103,8 +103,7 @@ test.each<[string, () => unknown, RegExp]>([
   ['node:https', () => void https.get(secure).on('error', ignore), TLS],
   ['fetch with https', () => fetch(`https://${host}:${port}`).catch(ignore), TLS],
   ['a TLS server', () => void tls.createServer().listen(0, host), TLS],
-  ['a lookup', () => lookup('localhost', ignore), /uses DNS.*Pass the name of a task/],
-  ['a lookup with a promise', () => dns.promises.lookup('localhost'), /uses DNS/],
+  ['a lookup', () => dns.promises.lookup('localhost'), /uses DNS.*Pass the name of a task/],
   ['a reverse lookup', () => dns.promises.lookupService(host, port), /uses DNS/],
   ['a DNS query', () => resolver.resolve4(SERVER), /uses DNS/],
   ['UDP', () => createSocket('udp4').send('x', udpPort, host), /uses UDP.*Use TCP/],
@@ -130,6 +129,17 @@ test.each<[string, () => unknown, RegExp]>([
   ['the end of an open socket', () => void opened.end('x'), REAL_SOCKET],
 ])('%s is rejected, even if the code catches the error', async (_, act, message) => {
   await expect(attempt(() => (async () => act())().catch(ignore))).rejects.toThrow(message);
+});
+
+test('a server may look up localhost before it listens', async () => {
+  let found = '';
+  const lookUp = () =>
+    dns.lookup('localhost', (_, address) => {
+      found = address;
+      server();
+    });
+  const client = () => ({ act: () => get(`http://${SERVER}:${port}`) });
+  expect(await outcomesOf({ server: lookUp, client }, () => found)).toEqual([host]);
 });
 
 test('synchronous compression works', async () => {

@@ -1,4 +1,5 @@
 // The orders, faults and waits that the search explores on a network, and those that it leaves out.
+import { randomBytes, randomFillSync } from 'node:crypto';
 import http from 'node:http';
 import net from 'node:net';
 import fc from 'fast-check';
@@ -119,6 +120,20 @@ describe('time and chance', () => {
       return { send: () => void socket.write(Math.random() < 0.001 ? 'rare' : 'usual') };
     };
     expect(await outcomesOf({ server: recorder(), client }, logged)).toEqual(['usual', 'rare']);
+  });
+
+  test('a pool of random bytes that a module refills now and then moves no other number', async () => {
+    let executions = 0;
+    const client = () => {
+      const socket = dial();
+      const send = () => {
+        if (executions++ % 2 === 0) randomFillSync(Buffer.alloc(8));
+        socket.write(`${Math.random()} ${randomBytes(2).toString('hex')}`);
+      };
+      return { send };
+    };
+    const outcomes = await outcomesOf({ server: recorder(), client }, logged, { preemptions: 0 });
+    expect(outcomes).toHaveLength(1);
   });
 
   test('a call of a fake may be slow, and a reset may discard the last write', async () => {

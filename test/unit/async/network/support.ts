@@ -1,5 +1,5 @@
 import { once } from 'node:events';
-import { type AddressInfo, createServer, type Server } from 'node:net';
+import type { AddressInfo, Server } from 'node:net';
 import { assert, expect } from 'vitest';
 import type { NetworkOptions } from '../../../../checker/async/network/types.ts';
 import { type CheckOptions, check } from '../../../../checker/commands/library/check.ts';
@@ -45,12 +45,4 @@ export async function listening(server: Server): Promise<number> {
   const address: AddressInfo | string | null = server.address();
   assert(typeof address === 'object' && address !== null);
   return address.port;
-}
-
-/** A port of the loopback address on which nothing listens. */
-export async function freePort(): Promise<number> {
-  const server = createServer().listen(0, '127.0.0.1');
-  const port = await listening(server);
-  await once(server.close(), 'close');
-  return port;
 }
