@@ -48,6 +48,9 @@ export async function reportPage(
   const specs = [...new Set(checks.map((check) => check.spec))];
   const { verdict, headline } = overallVerdict(worst, specs.length > 1, uncheckedCount);
   try {
+    const live = specs.find(({ model }) => model.isLive);
+    if (live)
+      throw new ModelError(`The code of ${live.name} is re-executed, and stores no states.`);
     const found = await runInMacrotask(() => checks.flatMap(pathsOf));
     const pathTo = (property: string | undefined) =>
       found.find((path) => path.spec === spec.name && path.shows === property);

@@ -53,7 +53,7 @@ describe('an option that no scope accepts is rejected', () => {
     ['--disk folder', '--disk'],
     ['--max-depth 3', '--max-depth'],
     ['--for 1m', '--for'],
-    ['--report page.html', 'The output format html'],
+    ['--output graph=states.dot', 'The output format graph'],
   ])('by the command: %s', async (line, option) => {
     const { code, err } = await run(['check', 'shop', ...line.split(' ')], [SPECS.live]);
     expect(err).toContain(`${option} does not work with shop`);

@@ -4,7 +4,8 @@ import { describe, expect, test } from 'vitest';
 import { WireText } from '../../../../checker/async/network/trace/wire-text.ts';
 import { check } from '../../../../checker/commands/library/check.ts';
 import { atEnd, inEveryOrder, spec } from '../../../../checker/index.ts';
-import { checkNodes, ignore, PORT, SERVER, sleep } from './support.ts';
+import { run } from '../../commands/cli/fake-io.ts';
+import { checkNodes, ignore, PORT, SERVER, sleep, specOf } from './support.ts';
 
 const withoutLines = (text = '') =>
   text.replaceAll(/[\w./-]*traces\.medium\.test\.ts:\d+/g, 'FILE');
@@ -58,6 +59,19 @@ test('a trace has the messages, the fault and the timer that matter, and no hear
   `);
   expect(counterexample?.trace.processes).toEqual(['server', 'client']);
   expect(counterexample?.trace.property.reads).toContain('client.got');
+});
+
+test('the page of --report has the trace and its diagram', async () => {
+  const tasks = {
+    server: () => void net.createServer((socket) => socket.resume()).listen(PORT),
+    client: () => ({ greet: () => void net.connect(PORT, SERVER).write('hello') }),
+  };
+  const line = ['check', 'nodes', '--report', 'page.html'];
+  const { code, files } = await run(line, [specOf(tasks, () => false)]);
+  const [text, diagram = ''] = files.get('page.html')?.split('<img') ?? [];
+  expect(text).toMatch(/no explorer.*receives ‹hello›/s);
+  expect(decodeURIComponent(diagram)).toMatch(/<svg.*‹hello›/s);
+  expect(code).toBe(1);
 });
 
 test('a failure in the set-up shows the set-up and the cause', async () => {
