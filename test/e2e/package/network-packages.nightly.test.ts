@@ -1,0 +1,108 @@
+// Unchanged npm packages on the in-memory network. Each bug has a harness, and a script that confirms it on loopback sockets without Holds.
+import { spawn } from 'node:child_process';
+import { mkdtempSync, readdirSync, readFileSync, rmSync, symlinkSync } from 'node:fs';
+import { join, resolve } from 'node:path';
+import { afterAll, beforeAll, describe, expect, test } from 'vitest';
+import { write } from '../../support/pages.ts';
+import { ended, offlineEnv } from '../../unit/commands/cli/started.ts';
+import { expectWellTyped, installedPackages } from './harnesses.ts';
+
+const SOURCES = 'test/e2e/package/network-packages';
+const FILES = readdirSync(SOURCES).filter((name) => /\.m?[jt]s$/.test(name));
+let cwd = '';
+
+beforeAll(() => {
+  cwd = mkdtempSync(join('test', '.network-packages-'));
+  symlinkSync(installedPackages(SOURCES), join(cwd, 'node_modules'));
+  write(cwd, new Map(FILES.map((name) => [name, readFileSync(join(SOURCES, name), 'utf8')])));
+});
+afterAll(() => rmSync(cwd, { recursive: true, force: true }));
+
+async function run(...args: readonly string[]) {
+  const { code, out, err } = await ended(spawn(process.execPath, args, { cwd, env: offlineEnv() }));
+  return { code, text: (out + err).replaceAll(/\s+/g, ' ') };
+}
+
+const holds = (...args: readonly string[]) =>
+  run(resolve('checker/commands/cli/holds.mjs'), ...args);
+
+interface Bug {
+  readonly command: readonly string[];
+  /** The steps that make it this bug. */
+  readonly trace: RegExp;
+  readonly script?: string;
+  readonly output?: RegExp;
+}
+
+const BUGS: Readonly<Record<string, Bug>> = {
+  'socket.io repeats an event after a break before CONNECT': {
+    command: ['socket-io.mts'],
+    trace: /receives ‹42\["news","a".*breaks:? loses ‹40\{"sid".*got \+ \[a, a\]/,
+    script: 'socket-io-plain.mjs',
+    output:
+      /control: emitted 0,1,3, got 0,1,3,.*second break: emitted 0,1,3, got 0,1,1,3, recovered true/,
+  },
+  'socket.io loses a broadcast during an async middleware': {
+    command: [
+      'socket-io.mts',
+      '--set',
+      'middleware=async',
+      '--property',
+      'a recovered client has every event',
+    ],
+    trace: /receives ‹40\{"pid".*announce begins, returns: early \d+ server db\.user\(\).*got \[\]/,
+    script: 'socket-io-plain.mjs',
+    output: /middleware: emitted 0,1,2,3, got 0,1,3, recovered true/,
+  },
+  'aedes repeats a message with QoS 2': {
+    command: ['aedes.mts', '--set', 'disconnect=1', '--property', 'no message arrives twice'],
+    trace: /m2 begins: early.*breaks.*got \[m2, m2\]/,
+    script: 'aedes-plain.mjs',
+    output:
+      /first connection receives m1.*first connection receives m2.*second connection receives m\d/,
+  },
+  'aedes loses a message with QoS 2 if segments merge': {
+    command: ['aedes.mts'],
+    trace: /pubrel (\d+) \+ pubrel \1 .*got \[m2\]/,
+  },
+  'Hocuspocus ignores connect() right after disconnect()': {
+    command: ['hocuspocus.mts'],
+    trace: /offline begins.* 2 tab online begins.*early/,
+    script: 'hocuspocus-plain.mjs',
+    output: /After 500 ms: connected, with 0 .*After 0 ms: disconnected, with [1-9]/,
+  },
+  'MQTT.js stays disconnecting after reconnect() on a dead connection': {
+    command: ['mqtt.mts'],
+    trace: /publish begins.*reconnect begins.*state online → disconnecting/,
+    script: 'mqtt-plain.mjs',
+    output:
+      /Without reconnect\(\): connected true.*With reconnect\(\): connected false, disconnecting true/,
+  },
+};
+
+describe.each(Object.entries(BUGS))('%s', (_, { command, trace, script, output }) => {
+  test('with Holds, and in a replay', async () => {
+    const { code, text } = await holds('check', ...command);
+    expect(text).toMatch(trace);
+    expect(code).toBe(1);
+    const [file = ''] = /counterexamples\/\S+\.json/.exec(text) ?? [];
+    expect((await holds('replay', file)).text).toMatch(/confirmed/i);
+  });
+
+  test.runIf(script)('without Holds', async () => {
+    expect(await run(`${script}`)).toEqual({ code: 0, text: expect.stringMatching(output ?? '') });
+  });
+});
+
+test.each([['chat.mts'], ['antietcd.mts', '--set', 'preemptions=0']])(
+  '%s holds',
+  async (...args) => {
+    const { code, text } = await holds('check', ...args);
+    expect(text).toContain(' HOLDS ');
+    expect(code, text).toBe(0);
+  },
+);
+
+test('the harnesses and scripts are well typed, without casts', () => {
+  expectWellTyped(cwd, FILES, { allowJs: true, checkJs: true });
+});
