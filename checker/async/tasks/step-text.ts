@@ -1,10 +1,17 @@
 /** Shortens values and SQL statements for the one-line descriptions of steps in a trace. */
 
 import { truncate } from '../../language/values/abbreviate.ts';
+import type { PendingTimer } from '../runtime/virtual-timers.ts';
 
 /** Puts a statement or a value on one line of limited length. */
 export const truncateLine = (text: string, maxLength: number): string =>
   truncate(text.trim().replaceAll(/\s+/g, ' '), maxLength);
+
+export const timerText = (
+  { kind, wait }: Pick<PendingTimer, 'kind' | 'wait'>,
+  owner = '',
+): string =>
+  kind === 'immediate' ? `an immediate${owner} runs` : `a ${wait} ms timer${owner} fires`;
 
 /** Prefixes the description of a step with the server request to which it belongs. */
 export const inCall = (call: string, text: string): string =>

@@ -1,4 +1,4 @@
-import { mkdtempSync, writeFileSync } from 'node:fs';
+import { mkdirSync, mkdtempSync, writeFileSync } from 'node:fs';
 import { join, resolve } from 'node:path';
 import { expect, test } from 'vitest';
 import { folder, started } from '../../unit/commands/cli/started.ts';
@@ -80,6 +80,21 @@ test.each([
     expect(out).toContain('hidden-state');
   },
 );
+
+test('a counter in a package makes a replayed role impure, and the error names freshModules', async () => {
+  const ids = join(folder, 'node_modules', 'ids');
+  mkdirSync(ids, { recursive: true });
+  writeFileSync(join(ids, 'index.js'), 'let count = 0; exports.nextId = () => count++;');
+  const { code, err } = await checked(`import { nextId } from 'ids';
+const node = mutableRole({
+  replay: true,
+  initial: () => ({ items: [] }),
+  view: ({ items }) => ({ items }),
+  actions: { add(me, { when }) { when(me.items.length < 1); me.items.push(nextId()); } },
+});`);
+  expect(err).toContain('such as a counter for ids, load it with freshModules in initial');
+  expect(code).toBe(2);
+});
 
 test('a handle to WebAssembly memory is rejected in a few lines, with the advice to replay', async () => {
   const { code, err } =

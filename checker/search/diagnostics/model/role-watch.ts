@@ -26,6 +26,9 @@ import type { SearchObserver } from '../detector.ts';
 const MODULE_STATE_HINT =
   'A model must be pure. Look for a module variable or a static field that a step changes, and move it into a field of an object that initial returns.';
 
+const PACKAGE_STATE_HINT =
+  'If a package keeps a module-level variable, such as a counter for ids, load it with freshModules in initial.\n';
+
 const INSERTION_ORDER_HINT =
   'A mutable role keeps the order of insertion, unless it has unordered: true.';
 
@@ -76,16 +79,25 @@ export function watchRoles({ model }: Configuration): SearchObserver {
       if (!(error instanceof ModelError)) return error;
       if (error instanceof Asymmetry)
         return isUnordered ? error : withHint(error, INSERTION_ORDER_HINT);
-      const [firstLine, role = ''] = IMPURE_FUNCTION.exec(error.message) ?? [];
-      const isCopied = cloneChecks.has(role) && !definitionOf(model.roles[role]!)?.replay;
-      // The rest of the message shows snapshots, which are long and mean nothing to the user.
-      if (isCopied && error.message.endsWith(IMPURE_CALL_REMEDY))
-        return new NotPure(`${firstLine} ${UNCOPIED_STATE_HINT}`);
+      const [firstLine = '', role = ''] = IMPURE_FUNCTION.exec(error.message) ?? [];
+      if (cloneChecks.has(role) && error.message.endsWith(IMPURE_CALL_REMEDY))
+        return explainImpureObject(model, role, firstLine, error);
       // A variable that a step has set back to its first value cannot be named.
       error.message = error.message.replace(IMPURE_OR_BUG, causes);
       return last === undefined ? error : explainPureCall(model, last, error);
     },
   };
+}
+
+function explainImpureObject(model: ModelInstance, role: string, firstLine: string, error: Error) {
+  // The rest of the message shows snapshots, which are long and mean nothing to the user.
+  if (!definitionOf(model.roles[role]!)?.replay)
+    return new NotPure(`${firstLine} ${UNCOPIED_STATE_HINT}`);
+  const message = error.message.replace(
+    IMPURE_CALL_REMEDY,
+    PACKAGE_STATE_HINT + IMPURE_CALL_REMEDY,
+  );
+  return Object.assign(error, { message });
 }
 
 function explainPureCall(model: ModelInstance, last: PureCall, error: ModelError): unknown {
