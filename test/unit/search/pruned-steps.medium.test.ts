@@ -281,15 +281,17 @@ test.each(METHODS)(
   '$name checks a pruned torn write within its budget, but tears no pruned step',
   async (method) => {
     const node = role({
-      initial: () => ({ old: 1, new: 0 }),
+      initial: () => ({ old: 0, new: 0 }),
       durable: 'everything',
+      // This takes the first crash.
+      recover: (me) => step(me.old + me.new === 0 ? { old: 1, new: 0 } : me),
       actions: { move: (me) => me.old === 1 && step({ old: 0, new: 1 }) },
     });
     const model = protocol({ name: 'copies', roles: () => ({ node: { count: 1, role: node } }) });
-    const withFaults = (tornWrite: number, moves: number) =>
+    const withFaults = (crash: number, moves: number) =>
       spec(model, {
         about,
-        faults: { crash: 1, tornWrite },
+        faults: { crash, restart: 1, tornWrite: 1 },
         bounds: {
           copies: atMost(1, 'node', (me) => me.old + me.new),
           moves: atMostOverall(moves, ({ node }) => node.count((me) => me.old < me.new)),
@@ -301,9 +303,9 @@ test.each(METHODS)(
           ),
         ],
       });
-    expect(await resultsOf(withFaults(1, 1), method)).toEqual(['violated copies ≤ 1']);
-    expect(await resultsOf(withFaults(0, 1), method)).toEqual(['holds']);
-    expect(await resultsOf(withFaults(1, 0), method)).toEqual(['holds']);
+    expect(await resultsOf(withFaults(2, 1), method)).toEqual(['violated copies ≤ 1']);
+    expect(await resultsOf(withFaults(1, 1), method)).toEqual(['holds']);
+    expect(await resultsOf(withFaults(2, 0), method)).toEqual(['holds']);
   },
 );
 
