@@ -24,7 +24,7 @@ test('a sample of the permutations is UNTESTED until the spec accepts it', async
 });
 
 test('with --symmetry on, the user trusts the declaration, and a sample is only a note', async () => {
-  const { code, text } = await checkCommand(handOverSpec, '--symmetry=on', '--format=json');
+  const { code, text } = await checkCommand(handOverSpec, '--symmetry=on');
   expect(code).toBe(0);
-  expect(text).toContain('Symmetry was tested on a sample');
+  expect(text).toMatch(/[^!] Symmetry was tested on a sample/);
 });

@@ -137,7 +137,10 @@ test('the highest number also limits messages, and no lower one is pruned', asyn
   });
   const { out } = await checkCommand(relay, ...ANY, '--max-states', '100', '--format', 'json');
   expect(JSON.parse(out)).toMatchObject({
-    outcome: 'holds',
-    properties: [{ status: 'holds' }, { status: 'reached' }],
+    // The step that sends 4 is the first that is pruned.
+    properties: [
+      { status: 'violated', exceeds: 'tokenSpread ≤ 3', trace: { steps: { length: 4 } } },
+      { status: 'reached' },
+    ],
   });
 });
