@@ -6,6 +6,8 @@ import { checkOut, compare, HEADER, rowOf, together } from './against.ts';
 import { CASES, DOCUMENTED_CASES } from './cases.ts';
 import { DEEP_BUG_NAMES, measureDeepBugs } from './deep-bugs.ts';
 import { type Figures, writeFigures } from './figures.ts';
+import { HISTORY_CASES } from './histories/cases.ts';
+import { measureHistories } from './histories/compare.ts';
 import { measure } from './measure.ts';
 import { compareWithNaive, NAIVE_CASES } from './naive/compare.ts';
 import { PARALLEL_CASES, PEER_CASES } from './peers/cases.ts';
@@ -55,6 +57,8 @@ interface Options extends PeerPaths {
   readonly peers?: true;
   readonly parallel?: true;
   readonly naive?: true;
+  readonly histories?: true;
+  readonly porcupine?: string;
   readonly only?: readonly string[];
   readonly against?: string;
   readonly pairs: string;
@@ -90,6 +94,22 @@ const values = new Command('npm run bench --')
       'compares long searches in one thread, in two, and with --tlc in TLC',
     ).conflicts(['against', 'workers', 'json', 'naive']),
   )
+  .addOption(
+    new Option('--histories', 'only histories, transactions and logs').conflicts([
+      'against',
+      'workers',
+      'json',
+      'naive',
+      'peers',
+      'parallel',
+    ]),
+  )
+  .addOption(
+    new Option(
+      '--porcupine <folder>',
+      'a checkout of anishathalye/porcupine, with check-history built in it',
+    ).implies({ histories: true }),
+  )
   .addOption(new Option('--tlc <jar>', 'the path of tla2tools.jar').implies({ peers: true }))
   .addOption(
     new Option('--examples <folder>', 'a checkout of tlaplus/Examples').implies({ peers: true }),
@@ -103,7 +123,7 @@ const values = new Command('npm run bench --')
   .addOption(
     new Option(
       '--write',
-      'rewrites the table of benchmarks, of --peers, of --parallel or of --naive in docs/explanations/performance.md',
+      'rewrites the table of benchmarks, of --peers, of --parallel, of --naive or of --porcupine in docs/explanations/performance.md',
     ).conflicts(['only', 'workers']),
   )
   .option('--json', 'prints the figures as JSON')
@@ -114,6 +134,7 @@ const values = new Command('npm run bench --')
   .addHelpText('after', `\nCases of --peers:\n  ${Object.keys(PEER_CASES).join('\n  ')}`)
   .addHelpText('after', `\nCases of --parallel:\n  ${Object.keys(PARALLEL_CASES).join('\n  ')}`)
   .addHelpText('after', `\nCases of --naive:\n  ${Object.keys(NAIVE_CASES).join('\n  ')}`)
+  .addHelpText('after', `\nCases of --histories:\n  ${Object.keys(HISTORY_CASES).join('\n  ')}`)
   .allowExcessArguments(false)
   .exitOverride(({ exitCode }) => process.exit(exitCode === 0 ? 0 : 2))
   .parse()
@@ -180,10 +201,16 @@ async function measureWorkers(cases: Cases, workers: readonly number[]): Promise
 
 async function measureAll(texts: readonly string[], runs: number): Promise<void> {
   const bugs = deepBugsWith(texts);
-  const cases = casesWith(texts, CASES, hasTransactions(texts) || bugs.length > 0);
+  const histories = casesWith(texts, HISTORY_CASES, true);
+  const cases = casesWith(
+    texts,
+    CASES,
+    hasTransactions(texts) || bugs.length + histories.length > 0,
+  );
   const rows = await each(cases, (args) => measure(args, runs), shown);
   if (values.write) writeFigures(rows, runs);
   if (values.write || values.json) return;
+  if (histories.length > 0) await measureHistories(histories, runs, values);
   if (hasTransactions(texts)) say(shown(TRANSACTIONS, await measureTransactions()));
   if (bugs.length > 0) await measureDeepBugs(bugs);
 }
@@ -195,6 +222,7 @@ try {
   if (values.parallel)
     await compareParallelSearches(casesWith(texts, PARALLEL_CASES), pairs, values);
   else if (values.peers) await compareWithPeers(casesWith(texts, PEER_CASES), pairs, values);
+  else if (values.histories) await measureHistories(casesWith(texts, HISTORY_CASES), pairs, values);
   else if (values.naive) await compareWithNaive(casesWith(texts, NAIVE_CASES), pairs, values.write);
   else if (values.workers !== undefined)
     await measureWorkers(casesWith(texts, CASES), numbersIn('--workers', values.workers));

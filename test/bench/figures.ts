@@ -37,7 +37,7 @@ function machine(): string {
 
 /** Replaces one of the generated parts of `docs/explanations/performance.md`. */
 export function writeBlock(
-  name: 'figures' | 'comparison' | 'parallel searches' | 'baseline',
+  name: 'figures' | 'comparison' | 'parallel searches' | 'baseline' | 'histories',
   lines: readonly string[],
 ): void {
   const [begin, end] = [`<!-- begin of the ${name} -->`, `<!-- end of the ${name} -->`];

@@ -50,23 +50,31 @@ export async function run(args: string, folder = HERE, core?: string): Promise<R
   const words = `${scripts.check} ${args} --format json`.split(' ').slice(1);
   const pinning = core === undefined ? [] : ['taskset', '--cpu-list', core];
   const command = [...pinning, process.execPath, ...words];
-  const notes = mkdtempSync(join(tmpdir(), 'holds-usage-'));
-  const hook = `--require "${join(HERE, 'test/bench/usage.cjs')}"`;
-  const NODE_OPTIONS = [process.env['NODE_OPTIONS'], hook].join(' ');
-  const env = { ...process.env, NODE_OPTIONS, BENCH_USAGE: notes };
   const edited = args.startsWith(EDITED_SPEC) ? editSpec(folder) : undefined;
   try {
-    const begun = performance.now();
-    const { code, out, err } = await ended(command, { cwd: folder, env, maxBuffer: Infinity });
-    const seconds = (performance.now() - begun) / 1000;
+    const { code, out, err, ...usage } = await measureCommand(command, folder);
     if (code === 2) throw new UsageError(err.trim().split('\n', 1).join());
     // A search that stops at a limit that is given ends with 3.
     if (code !== 0 && !(code === 3 && args.includes('--max-')))
       throw new Error(`check ${args} ended with ${code}: ${err}`);
-    return { seconds, ...usageIn(notes), report: JSON.parse(out) };
+    return { ...usage, report: JSON.parse(out) };
+  } finally {
+    if (edited !== undefined) rmSync(edited);
+  }
+}
+
+/** Runs a command of Node.js, and returns its exit code, its output and what it used. */
+export async function measureCommand(command: readonly string[], cwd: string) {
+  const notes = mkdtempSync(join(tmpdir(), 'holds-usage-'));
+  const hook = `--require "${join(HERE, 'test/bench/usage.cjs')}"`;
+  const NODE_OPTIONS = [process.env['NODE_OPTIONS'], hook].join(' ');
+  const env = { ...process.env, NODE_OPTIONS, BENCH_USAGE: notes };
+  try {
+    const begun = performance.now();
+    const result = await ended(command, { cwd, env, maxBuffer: Infinity });
+    return { ...result, seconds: (performance.now() - begun) / 1000, ...usageIn(notes) };
   } finally {
     rmSync(notes, { recursive: true });
-    if (edited !== undefined) rmSync(edited);
   }
 }
 
