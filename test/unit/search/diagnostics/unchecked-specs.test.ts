@@ -70,12 +70,12 @@ describe('a rule that a property calls', () => {
     '"no stale read" calls the rule mayRead, but rules are not replaced inside properties.';
 
   test('is not said to be never called', async () => {
-    expect(await codesOf(onlyInProperty)).toEqual(['rule-in-property']);
+    expect(await codesOf(onlyInProperty)).toEqual(['rule-in-property', 'variant-not-caught']);
     expect((await reportOf(onlyInProperty)).text).toContain(`[rule-in-property: mayRead] ${SEEN}`);
   });
 
   test('is no warning if the model calls it too', async () => {
-    expect(await codesOf(shared)).toEqual([]);
+    expect(await codesOf(shared)).toEqual(['variant-not-caught']);
   });
 
   test('need not have parameters', async () => {
