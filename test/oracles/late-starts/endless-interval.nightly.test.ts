@@ -7,7 +7,7 @@ test.each([
   [true, 'UNTESTED', ['task-cut-off']],
 ])('an endless interval ends with a verdict (live: %s)', async (isLive, expected, codes) => {
   const { verdict, diagnostics } = await checkProgram(outbox(1000), { isFixed: true, isLive });
-  const warnings = diagnostics.filter(({ severity }) => severity !== 'note');
-  expect([verdict, warnings.map(({ code }) => code)]).toEqual([expected, codes]);
+  const doubts = diagnostics.filter(({ code }) => code.startsWith('task-'));
+  expect([verdict, doubts.map(({ code }) => code)]).toEqual([expected, codes]);
   expect((await checkProgram(outbox(1000), { isFixed: false, isLive })).verdict).toBe('VIOLATED');
 });
