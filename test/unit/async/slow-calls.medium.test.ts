@@ -12,10 +12,13 @@ class Store {
   async add(value: unknown) {
     this.values.push(value);
   }
+  async has(value: unknown) {
+    return this.values.includes(value);
+  }
   note(_line: string) {}
 }
 
-type Tasks = Readonly<Record<string, (world: { store: Pick<Store, 'add' | 'note'> }) => unknown>>;
+type Tasks = Readonly<Record<string, (world: { store: Omit<Store, 'values'> }) => unknown>>;
 
 const NO_BUG = 'no bug is stored';
 
@@ -136,6 +139,24 @@ describe.each([false, true])('the limits (live: %s)', (isLive) => {
   test('a slow call outlasts five timers, and a pass says so', async () => {
     expect(await verdictOf(outlasting(5), { preemptions: 9 })).toBe('VIOLATED');
     const { text } = await checkCommand(specOf(outlasting(6)), '--set=preemptions=9');
+    expect(text).toMatch(/A slow call outlasted at most 5 timers.* HOLDS/);
+  });
+
+  /** Bob stores the bug if Ann's call is still pending after he has polled `count` times. */
+  const polling = (count: number): Tasks => ({
+    ann: ({ store }) => store.add('lock').then(() => store.add('unlock')),
+    async bob({ store }) {
+      if (!(await store.has('lock'))) return;
+      for (let polls = 0; !(await store.has('unlock')); polls++) {
+        if (polls === count) return store.add('bug');
+        await sleep(100);
+      }
+    },
+  });
+
+  test('a slow call outlasts five polls of another task, and a pass says so', async () => {
+    expect(await verdictOf(polling(5))).toBe('VIOLATED');
+    const { text } = await checkCommand(specOf(polling(6)));
     expect(text).toMatch(/A slow call outlasted at most 5 timers.* HOLDS/);
   });
 
