@@ -91,6 +91,7 @@ export async function checkSpec(
     ...combined,
     kind: model.kind,
     violates: expected,
+    declaredFaults: configurations[0]!.declaredFaults,
     isOneOfSeveral: configurations[0]!.isOneOfSeveral,
     uncheckedProperties: configurations[0]!.unchecked?.map(({ name }) => name),
     omittedScopes: configurations[0]!.omittedScopes,

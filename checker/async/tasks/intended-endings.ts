@@ -6,7 +6,7 @@ import {
   NO_TASK_FAILURE,
 } from '../../language/model/built-in-properties.ts';
 import type { TaskViolation } from '../../language/model/instance.ts';
-import { acceptLine } from '../../language/spec/accept.ts';
+import { ADD_TO_ACCEPT, acceptLine } from '../../language/spec/accept.ts';
 import { redactProse } from '../../language/values/secrets.ts';
 import {
   type Diagnosis,
@@ -56,13 +56,13 @@ export function failureViolation(failure: FailureId, diagnosis: Diagnosis): Task
   const line = acceptLine([
     { code: 'task-throws', subject: quotedPart(failure.message) || failure.task },
   ]);
-  const remedy = `If this error is intended, add this to the spec. Any part of its message will do.\n${line}`;
+  const remedy = `If this error is intended, ${ADD_TO_ACCEPT}. Any part of its message will do.\n${line}`;
   return { name: NO_TASK_ERROR, reason, remedy };
 }
 
 export function hangViolation(waits: readonly Wait[]): TaskViolation {
   const line = acceptLine(waits.map(({ task }) => ({ code: 'task-waits-forever', subject: task })));
-  const remedy = `If the wait is intended, as that of an idle worker is, add this to the spec:\n${line}`;
+  const remedy = `If the wait is intended, as that of an idle worker is, ${ADD_TO_ACCEPT}:\n${line}`;
   return {
     name: NO_HANG,
     reason: waits.map(({ name, text }) => `${name} ${text}`).join('; '),

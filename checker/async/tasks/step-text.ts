@@ -2,6 +2,7 @@
 
 import { truncate } from '../../language/values/abbreviate.ts';
 import type { PendingTimer } from '../runtime/virtual-timers.ts';
+import { exactDuration } from './time.ts';
 
 /** Puts a statement or a value on one line of limited length. */
 export const truncateLine = (text: string, maxLength: number): string =>
@@ -11,7 +12,9 @@ export const timerText = (
   { kind, wait }: Pick<PendingTimer, 'kind' | 'wait'>,
   owner = '',
 ): string =>
-  kind === 'immediate' ? `an immediate${owner} runs` : `a ${wait} ms timer${owner} fires`;
+  kind === 'immediate'
+    ? `an immediate${owner} runs`
+    : `a ${exactDuration(wait).replace('days', 'day')} timer${owner} fires`;
 
 /** Prefixes the description of a step with the server request to which it belongs. */
 export const inCall = (call: string, text: string): string =>

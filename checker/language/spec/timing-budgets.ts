@@ -1,6 +1,6 @@
 /** The budgets of async code that let time pass without a fault. A parameter or bound of the user's that has such a name takes precedence. */
 
-import { integer, type Parameter } from '../model/parameters.ts';
+import { integer, type Parameter, type ParameterValues } from '../model/parameters.ts';
 import type { FaultNames } from './faults.ts';
 
 export const LATE_START = 'lateStart';
@@ -36,3 +36,16 @@ export const asyncFaultsOf = ({ model, shadowedFaults = [] }: SpecLike): readonl
 /** The timing budgets among the settings of async code. */
 export const timingBudgetsOf = ({ shadowedFaults = [] }: FaultNames): readonly TimingBudget[] =>
   TIMING_BUDGETS.filter((name) => !shadowedFaults.includes(name));
+
+/** The budgets that a spec gives its async code, without those that it could leave out. */
+export const declaredFaults = (
+  spec: SpecLike & { readonly parameters: Readonly<Record<string, Parameter>> },
+): ParameterValues =>
+  Object.fromEntries(
+    asyncFaultsOf(spec).flatMap((fault) => {
+      const budget = spec.parameters[fault]?.default;
+      return budget === undefined || budget === Number(isTimingBudget(fault))
+        ? []
+        : [[fault, budget]];
+    }),
+  );

@@ -8,6 +8,7 @@ import { joinNames } from '../../language/values/format.ts';
 import type { Trace } from '../../search/trace/trace.ts';
 import { downAtEnd } from '../display/phrases.ts';
 import { pluralise } from '../text/numbers.ts';
+import { overdueTimerRemarks } from './explanation/overdue-timer.ts';
 import { type CheckReport, expectationOf, failureToShow } from './outcome.ts';
 import { timingAdvice } from './timing-advice.ts';
 
@@ -18,7 +19,10 @@ export function budgetAdvice(report: CheckReport): readonly string[] {
     const trace = property.status === 'violated' && report.traceOf(property);
     if (!trace) return [];
     const isShownLoop = property === failureToShow(report) && property.path?.loop !== undefined;
-    const timing = property === failureToShow(report) ? timingAdvice(trace) : [];
+    const timing =
+      property === failureToShow(report)
+        ? [...timingAdvice(trace, report.declaredFaults), ...overdueTimerRemarks(trace)]
+        : [];
     return [...uncountedFaults(trace), ...(isShownLoop ? missingRestarts(trace) : []), ...timing];
   });
 }

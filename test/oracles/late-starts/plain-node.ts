@@ -6,6 +6,20 @@ import { type Program, sleep } from './programs.ts';
 /** This stands in for a longer wait. It outlasts every lifetime and timer of the programs. */
 const LONGEST_WAIT = 400;
 
+const UNITS: Record<string, number> = {
+  ms: 1,
+  s: 1000,
+  min: 60_000,
+  h: 3_600_000,
+  day: 86_400_000,
+};
+
+const millisecondsIn = (duration: string): number =>
+  Array.from(duration.matchAll(/(\d+) (ms|s|min|h|day)/g)).reduce(
+    (sum, [, amount, unit = '']) => sum + Number(amount) * (UNITS[unit] ?? NaN),
+    0,
+  );
+
 /** A call to a fake that has not been let through. */
 interface HeldCall {
   readonly owner: string;
@@ -65,13 +79,14 @@ class PlainRun {
 
   /** @throws Error if the code has not made the call that the step names */
   async take(owner: string, words: string): Promise<void> {
-    const [, amount, unit] = /^(\d+) (ms|days) pass/.exec(words) ?? [];
-    const [, timer] = /a (\d+) ms timer fires/.exec(words) ?? [];
+    const [, amount] = /^((?:\d+ \w+ )+)pass/.exec(words) ?? [];
+    const [, timer] = /a ((?:\d+ \w+ )+)timer fires/.exec(words) ?? [];
     const [, request] = /^(\w+) begins/.exec(words) ?? [];
     const length = amount ?? (this.#hasWaited ? undefined : timer);
     this.#hasWaited = amount !== undefined;
     // A timer of the code was started earlier, so it fires before this one of the same length.
-    if (length) await sleep(unit === 'days' ? LONGEST_WAIT : this.#ms(Number(length)) + 2);
+    if (length)
+      await sleep(length === '31 days ' ? LONGEST_WAIT : this.#ms(millisecondsIn(length)) + 2);
     else if (timer) await sleep(2);
     else if (request) void this.#begin(request);
     else await this.#release(owner, words);
@@ -104,7 +119,7 @@ export const stepsIn = (trace = ''): Steps =>
 /** Whether the invariant of the broken program holds after these steps. @param redis a client of a real server */
 export async function isOkInNode(program: Program, steps: Steps, redis?: object): Promise<boolean> {
   const isLate = (task: string) =>
-    steps.some(([, words]) => words.split(' pass before ')[1]?.includes(task));
+    steps.some(([, words]) => words.split(/ pass(?:es)? before /)[1]?.includes(task));
   const run = new PlainRun(program, isLate, redis);
   for (const [owner, words] of steps) await run.take(owner, words);
   return program.isOk(run.world, run.results, Reflect.get(run.server ?? {}, 'shown'));

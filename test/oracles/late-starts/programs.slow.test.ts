@@ -32,7 +32,7 @@ describe.each(Object.entries<Program>(PROGRAMS))('%s', (name, program) => {
         set: { slowCall: 0 },
       });
       const steps = stepsIn(counterexample?.text);
-      expect(steps.filter(([, words]) => words.includes(' pass before '))).not.toEqual([]);
+      expect(steps.filter(([, words]) => / pass(es)? before /.test(words))).not.toEqual([]);
       expect(await isOkInNode(program, steps)).toBe(false);
     },
   );

@@ -327,6 +327,6 @@ test('a request can begin partway through the lifetime of a key in FakeRedis', a
     properties: [invariant('a cart is reserved', ({ shop }) => shop.pay?.result !== 'book,')],
   });
   expect((await check(cart)).counterexample?.text).toContain(
-    '300000 ms pass before shop.browse and shop.pay begin',
+    '5 min pass before shop.browse and shop.pay begin',
   );
 });

@@ -24,6 +24,8 @@ test('each module that cannot be loaded is reported with its error, and the othe
     'reads-names-later.ts': `import { readFileSync } from 'node:fs';
       export const one = String(readFileSync('specs/names.json'));`,
     'syntax.ts': 'export const one = 1;\nconst two = ;\n',
+    'twice.ts': 'export const one = { faults: { loss: 1 }, faults: {} };',
+    'twice-elsewhere.ts': 'export const one = { size: 1, size: 2 };',
     'wide.ts': Buffer.from(`\ufeff${door}`, 'utf16le'),
     'wide-without-mark.ts': Buffer.from(door, 'utf16le'),
     // What macOS and editors leave beside a file.
@@ -58,6 +60,8 @@ test('each module that cannot be loaded is reported with its error, and the othe
     Skipped: specs/reads-names.ts could not be loaded: A model reads specs/names.json as UTF-8, but it is not.
     Skipped: specs/syntax.ts could not be loaded: Unexpected ";"
       specs/syntax.ts:2:13: const two = ;
+    Skipped: specs/twice.ts could not be loaded: Duplicate key "faults" in object literal. The second would override the first, so merge them
+      specs/twice.ts:1:43: export const one = { faults: { loss: 1 }, faults: {} };
     Skipped: specs/wide-without-mark.ts could not be loaded: it is not UTF-8 text; save it as UTF-8, without compression
     Skipped: specs/wide.ts could not be loaded: it is not UTF-8 text; save it as UTF-8, without compression
     "

@@ -102,7 +102,7 @@ describe('the report', () => {
 
         Search: breadth-first (4 distinct states), without symmetry reduction.
         No violation was found, but the pass does not count because of variant-not-caught. Remove the
-        cause or, if it is harmless, add to the spec:
+        cause or, if it is harmless, add this to the spec, merged with any accept that it has:
             accept: { 'variant-not-caught: bug': 'the reason' },
 
         UNTESTED  store, with 1 warning  1 planted bug was not caught"

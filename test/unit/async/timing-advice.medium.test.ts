@@ -1,0 +1,95 @@
+/** What a report says about a counterexample that needs time to pass. */
+
+import { expect, test } from 'vitest';
+import { exactDuration } from '../../../checker/async/tasks/time.ts';
+import { matchers } from '../../../checker/commands/library/matchers.ts';
+import { FakeRedis, inEveryOrder, invariant, spec } from '../../../checker/index.ts';
+import { checkCommand } from '../commands/cli/fake-io.ts';
+
+const sleep = (milliseconds: number) => new Promise((resolve) => setTimeout(resolve, milliseconds));
+
+class Counter {
+  count = 0;
+  async read() {
+    return this.count;
+  }
+  async add() {
+    this.count++;
+  }
+}
+
+const webhook = spec(
+  inEveryOrder({
+    name: 'webhook',
+    world: { redis: new FakeRedis(), mails: new Counter() },
+    tasks: {
+      async handler({ redis, mails }) {
+        if (await redis.set('event', '1', 'EX', 86_400, 'NX')) await mails.add();
+      },
+    },
+  }),
+  {
+    about: 'a key detects repeats for a day',
+    faults: { duplication: 1 },
+    properties: [invariant('one mail is sent', ({ mails }) => mails.count <= 1)],
+  },
+);
+
+test("the line keeps the spec's faults, but not those of --set, and says what it hides", async () => {
+  const line = 'faults: { duplication: 1, lateStart: 0 },';
+  const { out, text } = await checkCommand(webhook, '--set=crash=1');
+  expect(text).toMatch(/it has a bug, which the line below would hide.* replace the spec's faults/);
+  expect(out).toContain(`\n      ${line}\n`);
+  expect(text).toContain('1 day passes before the first step of handler again');
+  const { message } = await matchers.toHold.call({ isNot: false }, webhook);
+  expect(message()).toContain(`\n${line}\n`);
+});
+
+/** The client misses the job only if the worker begins after five polls, and is slow as well. */
+const tasks = {
+  async client({ jobs }: { jobs: Pick<Counter, 'read'> }) {
+    for (let polls = 0; polls < 9; polls++) {
+      if (await jobs.read()) return 'done';
+      await sleep(1000);
+    }
+    return 'gave up';
+  },
+  async worker({ jobs }: { jobs: Pick<Counter, 'read' | 'add'> }) {
+    await jobs.read();
+    await jobs.add();
+  },
+};
+
+test.each([
+  ['snapshots', inEveryOrder({ name: 'poll', world: { jobs: new Counter() }, tasks })],
+  ['live fakes', inEveryOrder({ name: 'poll', world: () => ({ jobs: new Counter() }), tasks })],
+])('with %s, a late start and a slow call are key steps, and get one line', async (_, model) => {
+  const { text } = await checkCommand(spec(model, { about: 'polls', properties: [invariant('it ends', ({ client }) => client.result !== 'gave up')] }));
+  expect(text).toMatch(/Key steps:.* pass before worker begins.* pass while /);
+  expect(text).toContain('Either budget at 0 rules out this execution.');
+  expect(text.match(/faults: \{.*?\},/g)).toEqual(['faults: { slowCall: 0 },']);
+});
+
+test('a pass with a warning prints the key that accepts it', async () => {
+  const model = inEveryOrder({
+    name: 'deadline',
+    world: { jobs: new Counter() },
+    tasks: {
+      async ann({ jobs }) {
+        const deadline = Date.now() + 500;
+        await jobs.read();
+        if (Date.now() < deadline) await jobs.add();
+      },
+    },
+  });
+  const { out } = await checkCommand(spec(model, { about: 'a deadline', properties: [invariant('once', ({ jobs }) => jobs.count <= 1)] }));
+  expect(out).toContain("\n      accept: { 'clock-stands-still: ann': 'the reason' },\n");
+});
+
+test.each([
+  [2500, '2500 ms'],
+  [840_000, '14 min'],
+  [3_690_000, '1 h 1 min 30 s'],
+  [86_400_001, '1 day 1 ms'],
+  [2_678_400_000, '31 days'],
+])('%d ms read "%s"', (milliseconds, text) => expect(exactDuration(milliseconds)).toBe(text));
