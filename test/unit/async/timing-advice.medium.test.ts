@@ -64,7 +64,12 @@ test.each([
   ['snapshots', inEveryOrder({ name: 'poll', world: { jobs: new Counter() }, tasks })],
   ['live fakes', inEveryOrder({ name: 'poll', world: () => ({ jobs: new Counter() }), tasks })],
 ])('with %s, a late start and a slow call are key steps, and get one line', async (_, model) => {
-  const { text } = await checkCommand(spec(model, { about: 'polls', properties: [invariant('it ends', ({ client }) => client.result !== 'gave up')] }));
+  const { text } = await checkCommand(
+    spec(model, {
+      about: 'polls',
+      properties: [invariant('it ends', ({ client }) => client.result !== 'gave up')],
+    }),
+  );
   expect(text).toMatch(/Key steps:.* pass before worker begins.* pass while /);
   expect(text).toContain('Either budget at 0 rules out this execution.');
   expect(text.match(/faults: \{.*?\},/g)).toEqual(['faults: { slowCall: 0 },']);
@@ -82,7 +87,12 @@ test('a pass with a warning prints the key that accepts it', async () => {
       },
     },
   });
-  const { out } = await checkCommand(spec(model, { about: 'a deadline', properties: [invariant('once', ({ jobs }) => jobs.count <= 1)] }));
+  const { out } = await checkCommand(
+    spec(model, {
+      about: 'a deadline',
+      properties: [invariant('once', ({ jobs }) => jobs.count <= 1)],
+    }),
+  );
   expect(out).toContain("\n      accept: { 'clock-stands-still: ann': 'the reason' },\n");
 });
 
