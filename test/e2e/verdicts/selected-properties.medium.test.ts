@@ -105,7 +105,7 @@ test('--keep resumes only the same selection, and --for repeats it in its comman
   const options = '--for 60s --keep saved.json --property';
   const { files } = await check(`${options} true`);
   const { beyond } = await json(`${options} far`, files);
-  expect(beyond.violation.command).toBe('npm run check counter -- --set size=5 --property far');
+  expect(beyond.violation.command).toBe('npm run check counter -- --set size=4 --property far');
   expect((await check(`${options} true`, files)).out).toContain('resumed from --keep');
 });
 

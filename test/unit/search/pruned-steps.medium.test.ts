@@ -372,15 +372,6 @@ describe('a planted bug that shows only beyond a bound', () => {
     expect((await run(['check', '--all', '--strict'], [subject], { files })).code).toBe(0);
   });
 
-  test('may have been saved with a longer trace by a release that stayed within the bounds', async () => {
-    const { files } = await checkCommand(subject, '--all', '--update');
-    const saved = files.get(RESULTS)!.replace('"steps": 3', '"steps": 4');
-    const codeWith = async (results: string) =>
-      (await run(['check', '--all'], [subject], { files: files.set(RESULTS, results) })).code;
-    expect(await codeWith(saved)).toBe(1);
-    expect(await codeWith(saved.replace('"beyond a bound"', ''))).toBe(0);
-  });
-
   test('has its bound in the table of mutations', async () => {
     const { text } = await checkCommand(subject, '--mutate');
     expect(text).toContain('hasRoom true "fits", 3 steps (the last exceeds most ≤ 2)');

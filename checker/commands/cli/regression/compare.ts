@@ -47,9 +47,12 @@ export async function compareResults(
     updateCommand,
     sharedFiles: [...sharedFiles, ...unremoved],
     obsolete,
-    changes: request.update
-      ? withAcceptance(changes, plan.loadedSpecs, newResults, sharedFiles)
-      : changes,
+    changes: withAcceptance(
+      changes,
+      plan.loadedSpecs,
+      newResults,
+      request.update ? sharedFiles : [],
+    ),
     counts: countChanges(results, plan.saved, newResults, sharedFiles),
   };
 }

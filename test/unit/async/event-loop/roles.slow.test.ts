@@ -121,11 +121,13 @@ describe('the budget', () => {
   const beat: Start = (log) => setInterval(() => log.push('.'), 10);
 
   test('is 3 by default, and the verdict names it', async () => {
-    const report = await reportOf(never('. . . .', beat));
+    // The fourth beat is pruned, but its step is still checked.
+    const subject = never('. . . . .', beat);
+    const report = await reportOf(subject);
     expect(report).toContain('4 distinct states');
     expect(report).toMatch(/within its budget of timer firings, timeouts=3.*HOLDS/);
-    await expect(never('. . . .', beat)).toHold();
-    expect(await outcomeOf(never('. . . .', beat), { set: { timeouts: 4 } })).toBe('violated');
+    await expect(subject).toHold();
+    expect(await outcomeOf(subject, { set: { timeouts: 4 } })).toBe('violated');
   });
 
   test('may be declared by the spec, and survives a crash', async () => {
