@@ -48,12 +48,17 @@ export function userFrames(error: unknown): readonly StackFrame[] {
   });
 }
 
-/** The name of the innermost function of a package in a stack, for a package whose sources are not installed. */
-export function packageFunction(error: unknown): string | undefined {
-  const frame = framesOf(error).find(
-    ({ script, line }) => script === ownScript() && isInUserPackage?.(line),
-  );
-  return frame && functionName(frame.name);
+/** The innermost call in the user's files or packages. If a package's source map names files that are not installed, only a name is known. */
+export function innermostCall(
+  error: unknown,
+): SourceLocation | { readonly name: string | undefined } | undefined {
+  for (const frame of framesOf(error)) {
+    const location = locationOf(frame, true);
+    if (location) return location;
+    if (frame.script === ownScript() && isInUserPackage?.(frame.line))
+      return { name: functionName(frame.name) };
+  }
+  return undefined;
 }
 
 /** Whether the innermost call in a stack, apart from those in built-in functions, lies in the user's files. */

@@ -26,6 +26,13 @@ async function run(...args: readonly string[]) {
 const holds = (...args: readonly string[]) =>
   run(resolve('checker/commands/cli/holds.mjs'), ...args);
 
+function stepsInManual(command: readonly string[]): string | undefined {
+  const line = command.map((word) => (word.includes(' ') ? `"${word}"` : word)).join(' ');
+  const rows = readFileSync('docs/explanations/real-world-bugs.md', 'utf8').split('\n');
+  const row = rows.find((one) => one.includes(`| \`${line}\` |`));
+  return row?.split('|').at(-2)?.trim();
+}
+
 interface Bug {
   readonly command: readonly string[];
   /** The steps that make it this bug. */
@@ -85,6 +92,7 @@ describe.each(Object.entries(BUGS))('%s', (_, { command, trace, script, output }
     const { code, text } = await holds('check', ...command);
     expect(text).toMatch(trace);
     expect(code).toBe(1);
+    if (script) expect(text).toContain(`fails after ${stepsInManual(command)} steps`);
     const [file = ''] = /counterexamples\/\S+\.json/.exec(text) ?? [];
     expect((await holds('replay', file)).text).toMatch(/confirmed/i);
   });

@@ -7,6 +7,7 @@ import type { Story } from '../../reexecution/network-hooks.ts';
 import { messageOf } from '../../tasks/status.ts';
 import { fold, type Line } from './folding.ts';
 import type { Journal, Message } from './journal.ts';
+import { placeOf } from './place.ts';
 import { UPGRADED } from './wire-text.ts';
 
 type Step = Story['path']['steps'][number] & Story['messages'][number];
@@ -20,7 +21,11 @@ export function storyOf(journal: Journal, { tasks }: Execution, first: StateJson
   const causes = tasks.flatMap(({ failures }) =>
     [...failures.values()].flatMap(({ error }) => {
       const { cause } = Object(error);
-      return cause ? `The cause of "${messageOf(error)}" is: ${messageOf(cause)}` : [];
+      const place = placeOf(error);
+      return [
+        ...(cause ? [`The cause of "${messageOf(error)}" is: ${messageOf(cause)}`] : []),
+        ...(place?.isInPackage ? [`"${messageOf(error)}" comes from ${place.text}.`] : []),
+      ];
     }),
   );
   const omitted = `${heartbeats} ${heartbeats === 1 ? 'round' : 'rounds'} of heartbeats or other timers without effect ${heartbeats === 1 ? 'is' : 'are'} not shown`;
@@ -29,7 +34,7 @@ export function storyOf(journal: Journal, { tasks }: Execution, first: StateJson
     path: { initial, steps: steps.map(({ transition, state }) => ({ transition, state })) },
     messages: steps.map(({ transition: _, state: __, ...messages }) => messages),
     pending: heartbeats > 0 ? [{ task: '', text: omitted }] : [],
-    notes: causes,
+    notes: [...new Set(causes)],
     remedy: silentStep === undefined ? undefined : silenceRemedy(silentStep),
   };
 }
@@ -112,7 +117,9 @@ const EVENTS: Readonly<Record<Message['kind'], (peer: string) => string>> = {
 function textOf(line: Line): string {
   const [event] = line.received ?? [];
   const text = event ? EVENTS[event.kind](event.from) + line.text : line.text;
-  return [text, ...diallingIn(line)].join(', ');
+  const peers = [...new Set(line.closed)];
+  const closing = peers.length > 0 ? [`closes its connection to ${joinNames(peers)}`] : [];
+  return [text, ...closing, ...diallingIn(line)].join(', ');
 }
 
 function diallingIn({ sent }: Line): readonly string[] {

@@ -61,6 +61,36 @@ test('a trace has the messages, the fault and the timer that matter, and no hear
   expect(counterexample?.trace.property.reads).toContain('client.got');
 });
 
+test('a trace shows how long a delay lasted, and the timer that closed a socket', async () => {
+  let hasGivenUp = false;
+  const tasks = {
+    server: () =>
+      void net.createServer((socket) => socket.on('error', ignore).pipe(socket)).listen(PORT),
+    client() {
+      hasGivenUp = false;
+      const socket = net.connect(PORT, SERVER).on('error', ignore);
+      let waited = 0;
+      const ask = () => {
+        socket.write('ping');
+        // Its earlier rounds make it a heartbeat.
+        const watchdog = setInterval(() => {
+          if (++waited < 3) return;
+          hasGivenUp = true;
+          clearInterval(watchdog);
+          socket.destroy();
+          setTimeout(() => net.connect(PORT, SERVER).on('error', ignore), 1000);
+        }, 2000);
+        socket.once('data', () => clearInterval(watchdog));
+      };
+      return { ask };
+    },
+  };
+  const { counterexample } = await checkNodes(tasks, () => !hasGivenUp);
+  expect(withoutLines(counterexample?.text)).toMatch(
+    /a delay of \d.*\n.*a 2 s timer fires \(FILE\), closes its connection to server/,
+  );
+});
+
 test('the page of --report has the trace and its diagram', async () => {
   const tasks = {
     server: () => void net.createServer((socket) => socket.resume()).listen(PORT),
