@@ -114,9 +114,12 @@ describe.each(Object.entries(CASES))('%s', (_, { program, faults, right, wrong, 
       const count = sockets.push(client.on('error', ignore), upstream.on('error', ignore));
       through(client, upstream, count / 2 - 1);
     });
-    // The client stays connected, so that it does not dial again after the test.
-    onTestFinished(() => {
-      for (const handle of [...sockets, server, proxy]) handle.unref();
+    // A later check in this process would take the events of a remaining socket for those of its tasks.
+    onTestFinished(async () => {
+      instance.stop?.();
+      for (const socket of sockets) socket.destroy();
+      for (const listener of [server, proxy]) listener.close();
+      await sleep(50);
     });
     const request = instance.client(await listening(proxy.listen(0, host)));
     await sleep(100);

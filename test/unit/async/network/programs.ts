@@ -11,6 +11,8 @@ export interface Instance {
   client(port: number): () => unknown;
   /** What the program has achieved. */
   outcome(): string;
+  /** Keeps the client from dialling again. */
+  stop?(): void;
 }
 
 export type Program = (isFixed: boolean) => Instance;
@@ -127,7 +129,11 @@ export const retriedPayment: Program = (isFixed) => {
 export const silentListener: Program = (isFixed) => {
   const readers = new Set<net.Socket>();
   let [price, shown] = ['1', ''];
+  let isStopped = false;
   return {
+    stop() {
+      isStopped = true;
+    },
     server: () =>
       net.createServer((socket) => {
         readers.add(socket.on('error', ignore));
@@ -142,7 +148,7 @@ export const silentListener: Program = (isFixed) => {
           keepAliveInitialDelay: 60_000,
         });
         wholeLinesOf(
-          socket.on('close', () => setTimeout(dial, 50).unref()),
+          socket.on('close', () => isStopped || setTimeout(dial, 50)),
           (line) => {
             shown = line;
           },
