@@ -30,7 +30,6 @@ import { checkCommand, run } from '../commands/cli/fake-io.ts';
 
 const { role, protocol, step, start } = vocabulary<never, 'node', 'retry'>();
 const about = 'a counter';
-const RESULTS = 'counterexamples/results.json';
 
 /** Without the audit, which would hide a fault of the search. */
 const OPTIONS: SearchOptions = {
