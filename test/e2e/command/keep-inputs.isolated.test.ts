@@ -13,7 +13,7 @@ test.each([
     `((value) => () => new Map([['most', value]]))(${READ})`,
     'limit().get("most")',
   ],
-  ['only in states beyond the scope', '0', '(n < 3 ? 9 : Number(readFileSync("limit", "utf8")))'],
+  ['only in states beyond the scope', '0', '(n < 4 ? 9 : Number(readFileSync("limit", "utf8")))'],
   ['in a way that is not observed', '0', 'statSync("limit").size'],
 ])(
   '--keep starts from scratch after a change to a file that is read %s',
@@ -39,6 +39,6 @@ test.each([
     rmSync(join(folder, 'kept.json'), { force: true });
     expect(await run(9)).toEqual({ code: 0, note: undefined });
     expect(await run(9)).toEqual({ code: 0, note: 'resumed' });
-    expect(await run(2)).toEqual({ code: 1, note: 'Started from scratch' });
+    expect(await run(3)).toEqual({ code: 1, note: 'Started from scratch' });
   },
 );

@@ -26,7 +26,7 @@ const stairs = system({
     ),
 });
 
-/** @param safe the highest step that is safe */
+/** @param safe the highest step that is safe, which is also the lowest bound that shows a fall, because the pruned step is checked */
 const stairsSpec = (safe: number, maySit = true): Spec =>
   spec(stairs, {
     about: 'stairs',
@@ -70,7 +70,7 @@ test('--for continues after the scopes with larger bounds, and reports how far',
 });
 
 test('a violation with larger settings is reported with the smallest settings, and the scope to add: 1', async () => {
-  const { code, out, files } = await widened(stairsSpec(3));
+  const { code, out, files } = await widened(stairsSpec(4));
   expect(code).toBe(1);
   expect(out).toContain('VIOLATED  stairs');
   expect(out).toContain("scopes: { 'own settings': {}, 'step 4': { step: 4 } },");
@@ -78,7 +78,7 @@ test('a violation with larger settings is reported with the smallest settings, a
 });
 
 test('in JSON it is one object', async () => {
-  const { out } = await widened(stairsSpec(3), '--format json');
+  const { out } = await widened(stairsSpec(4), '--format json');
   const { outcome, beyond } = JSON.parse(out);
   expect(outcome).toBe('holds');
   expect(beyond).toMatchObject({
@@ -147,7 +147,7 @@ test('a violation that only guided search finds comes with a command that finds 
   const { code, out, files } = await widened(stairsSpec(3), options, outside);
   expect(code).toBe(1);
   expect(out).not.toContain('as a scope');
-  const command = '--set step=4 --strategy guided --seed 7';
+  const command = '--set step=3 --strategy guided --seed 7';
   expect(await again(out, stairsSpec(3))).toMatchObject({ code: 1, options: command });
   expect(files.get('a.sarif')).toContain(`To reproduce: npm run check stairs -- ${command}`);
   expect(files.get('a.html')).toMatch(/headline\W+VIOLATED/);
@@ -158,7 +158,7 @@ test('--for looks for the violation of a variant with larger bounds', async () =
   expect(code).toBe(1);
   expect(out).toContain('VIOLATED  stairs, variant tall  as expected');
   expect(await again(out, stairsSpec(5))).toMatchObject({
-    options: '--variant tall --set step=6',
+    options: '--variant tall --set step=5',
     out: expect.stringContaining('VIOLATED  stairs, variant tall  as expected'),
   });
 });
@@ -276,8 +276,8 @@ test('a run that is interrupted and continued with --keep ends at the same front
 test('with --keep, a violated configuration is searched first the next time, until it holds', async () => {
   const night = nights();
   expect(await night(stairsSpec(4), 'one')).toMatchObject({ code: 1 });
-  expect(await night(stairsSpec(4), 'one')).toMatchObject({ code: 1, steps: [2, 5, 2, 3, 4] });
-  expect(await night(stairsSpec(9), 'two')).toMatchObject({ code: 0, steps: [2, 5] });
+  expect(await night(stairsSpec(4), 'one')).toMatchObject({ code: 1, steps: [2, 4, 2, 3] });
+  expect(await night(stairsSpec(9), 'two')).toMatchObject({ code: 0, steps: [2, 4, 5] });
   expect(await night(stairsSpec(9), 'two')).toMatchObject({ code: 0, steps: [2] });
 });
 

@@ -247,13 +247,11 @@ describe('an altered heading or end differs', () => {
     `);
   });
 
-  test('a step that exceeds a bound', () => {
-    const configuration = configure(countersSpec, { set: { turns: 1 } });
+  test('a step that exceeds a bound, unless it ends a violation', () => {
     const trace = findTrace(configure(countersSpec), 'turns stay low while somebody works');
-    expect(found(trace, configuration)).toMatchInlineSnapshot(`
-      "at 2
-      tick: this step is not possible, because it would exceed the bound turns=1"
-    `);
+    const within = (turns: number) => found(trace, configure(countersSpec, { set: { turns } }));
+    expect(within(0)).toMatch(/it would exceed the bound turns=0$/);
+    expect(within(1)).toBe('confirmed');
   });
 
   test('too many messages in flight, too much in a process', () => {
