@@ -51,7 +51,9 @@ describe.skipIf(!existsSync(FOLDER))('histories of real systems', () => {
       const { outcome, text } = checkHistoryFile(file, lines, { object });
       // A copy of the lock's history ends before its contradiction.
       const isCut = text.includes('Line 1041 is not terminated');
-      expect(`${file} ${outcome}`).toBe(`${file} ${isCut ? 'holds' : right}`);
+      // A history in which every call failed shows nothing.
+      const expected = lines.some((line) => line.includes(':ok')) ? right : 'inconclusive';
+      expect(`${file} ${outcome}`).toBe(`${file} ${isCut ? 'holds' : expected}`);
     }
   });
 });
