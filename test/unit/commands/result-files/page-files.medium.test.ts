@@ -1,5 +1,5 @@
 import { expect, test } from 'vitest';
-import { invariant, type Spec } from '../../../../checker/index.ts';
+import type { Spec } from '../../../../checker/index.ts';
 import { lockServerSpec } from '../../../../specs/lock-server.ts';
 import { run } from '../cli/fake-io.ts';
 import { roomSpec } from '../cli/small-specs.ts';
@@ -90,7 +90,7 @@ test('the page of a removed spec is removed, unless only another spec is updated
 
 test('the text of users stays text', async () => {
   const name = 'a | b <img> [c](d) *e*\n# f';
-  const properties = [invariant(name, () => true)];
+  const properties = roomSpec.properties.slice(0, 1).map((property) => ({ ...property, name }));
   const files = await committed({ ...roomSpec, about: '  1. `x`', properties, variants: {} });
   expect(files.get(PAGE)).toContain('\n1\\. \\`x\\`\n');
   expect(files.get(PAGE)).toContain(String.raw`| a \| b \<img\> \[c\](d) \*e\*\\n\# f | in every`);
