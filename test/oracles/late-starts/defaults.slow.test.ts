@@ -34,7 +34,10 @@ const verdictsOf = (program: Program, isLive: boolean) =>
 describe.each(BROKEN)('%s', (_, program, budget) => {
   test(`the bug needs ${budget}, and the correction holds`, async () => {
     expect(await verdictsOf(program, false)).toEqual(['VIOLATED', 'HOLDS']);
-    const without = await checkProgram(program, { isFixed: false, set: { [budget]: 0 } });
+    // A slow request for that lease also arrives after the lease has expired.
+    const others = program === LATE_STARTS.unrenewedLease ? { slowCall: 0 } : {};
+    const set = { ...others, [budget]: 0 };
+    const without = await checkProgram(program, { isFixed: false, set });
     expect(without.verdict).toBe('HOLDS');
   });
 
