@@ -159,7 +159,7 @@ export const viewstampedSpec: Spec = spec(observed, {
     'as-in-the-paper': {
       set: { waitsForNewState: false, views: 3, writes: 3 },
       violates: 'no acknowledged write is lost',
-      search: { strategy: 'guided', seed: 2, maxStates: 2_000_000 },
+      search: { strategy: 'guided', seed: 1, maxStates: 2_000_000 },
     },
     // The old primary still gets confirmations after the backups have sent their logs to the new one.
     'prepares-during-a-view-change': {
