@@ -62,7 +62,7 @@ test('the loss has no colour, and is neither a key step nor in a storyboard', as
 });
 
 test('a crash and its restart are marked together, and the missed message is no key step', async () => {
-  const saved = traceFromJson(readFileSync('counterexamples/raft/wrong-majority.json', 'utf8'));
+  const saved = traceFromJson(readFileSync('test/unit/output/render/needless-crash.json', 'utf8'));
   const trace = markNeedlessFaults(saved, raftSpec);
   expect(traceToDot(trace).match(/not needed with inFlight = 2/g)).toHaveLength(2);
   expect(keyStepsOf(trace).map(({ number }) => number)).toEqual([1, 5]);

@@ -100,8 +100,8 @@ test('a counterexample of up to 25 steps fits on a screen of 100 columns and 50 
     'raft-one-server counts-who-is-no-member',
     'raft-progress split-votes',
     'raft-random-timeouts as-short-as-a-heartbeat',
+    'raft-reads joins-the-round-under-way',
     'raft-snapshots installs-a-stale-snapshot',
-    'viewstamped as-in-the-paper',
   ]);
   expect(traces.length).toBeGreaterThan(100);
 });
