@@ -2,7 +2,8 @@
 import { readFileSync, writeFileSync } from 'node:fs';
 import { join } from 'node:path';
 import { expect, test } from 'vitest';
-import { checkIn, copyOfCatalogue, deleteLemmas } from './edited-catalogue.ts';
+import { started } from '../unit/commands/cli/started.ts';
+import { checkIn, copyOfCatalogue, deleteLemmas, editModel } from './edited-catalogue.ts';
 
 const HOLDS = { code: 0, outcome: 'holds' };
 
@@ -87,4 +88,25 @@ test.each([
 test('a leader that never gets past an inherited entry fails raft-progress', async () => {
   const { code, outcome } = await checkIn(copyOfCatalogue('commit-loop'), 'raft-progress');
   expect({ code, outcome }).toEqual({ code: 1, outcome: 'violated' });
+});
+
+test('a read that joins the round of heartbeats under way fails raft-reads', async () => {
+  const project = copyOfCatalogue();
+  editModel(project, 'raft-reads', '(_isUnderWay: boolean) => true', '(is: boolean) => !is');
+  expect(await checkIn(project, 'raft-reads')).toMatchObject({
+    code: 1,
+    violated: ['a read returns the last write that was completed before it began'],
+  });
+});
+
+test('a proposer that takes the most frequent value passes paxos, which names the spec that it fails', async () => {
+  const project = copyOfCatalogue('paxos-most-frequent-value');
+  expect(await started(['paxos', '--workers=1'], 'check', {}, project)).toMatchObject({
+    code: 0,
+    out: expect.stringContaining('paxos-three-ballots'),
+  });
+  expect(await checkIn(project, 'paxos-three-ballots')).toMatchObject({
+    code: 1,
+    outcome: 'violated',
+  });
 });
