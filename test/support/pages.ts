@@ -1,5 +1,5 @@
 import { mkdirSync, readFileSync, writeFileSync } from 'node:fs';
-import { dirname, join, relative, sep } from 'node:path';
+import { basename, dirname, join, relative, sep } from 'node:path';
 import { entriesIn } from './source-files.ts';
 
 /** The exported words, and whether each is a type. */
@@ -24,20 +24,28 @@ export const importsFrom = (module: string): string =>
     '',
   ].join('\n');
 
-const SLOT = '// The example goes here.\n';
-const FRAGMENT = '// In the common set-up:\n';
+/** The first line of an example that is only a part of a spec, and the fields of that spec. */
+const FRAGMENTS: Readonly<Record<string, (code: string) => string>> = {
+  '// Properties of the lock server:': (code) => `properties: [\n${code}],`,
+  "// Fields of the lock server's spec:": (code) =>
+    `properties: [reachable('all finish', ({ client }) => client.every((at) => at === 'done'))],\n${code}`,
+};
 
-/** Turns each fragment of a page into a complete file with a name of its own, by putting it into the set-up that precedes it. */
-function withWholeExamples(page: string): string {
+/** Turns each fragment of a page into a complete file with a name of its own. */
+function withWholeExamples(page: string, path: string): string {
   const [imports = ''] = importsFrom('holds').split('\n');
-  let setUp = '';
-  return page.replaceAll(/^```ts\n(.*?)^```$/gms, (block, code: string, offset: number) => {
-    if (code.includes(SLOT)) {
-      setUp = block.replace(/^import .*/m, imports);
-      return '';
-    }
-    if (!code.startsWith(FRAGMENT)) return block;
-    return setUp.replaceAll('-example', `-${offset}`).replace(SLOT, () => code);
+  return page.replaceAll(/^```ts\n(.*?)\n(.*?)^```$/gms, (block, first, code, offset) => {
+    const fields = FRAGMENTS[first]?.(code);
+    if (fields === undefined) return block;
+    const name = `${basename(path, '.md')}-${offset}`;
+    return [
+      '```ts',
+      `// specs/${name}.ts`,
+      imports,
+      "import { lockServer } from '../models/lock-server.ts';",
+      `export const example = spec(lockServer, { name: '${name}', about: 'an example', ${fields} });`,
+      '```',
+    ].join('\n');
   });
 }
 
@@ -57,7 +65,7 @@ const withLinkedFiles = (page: string, folder: string): string =>
 export const pages: ReadonlyMap<string, string> = new Map(
   ['README.md', ...entriesIn('docs').filter((path) => path.endsWith('.md'))].map((path) => [
     path,
-    withWholeExamples(withLinkedFiles(readFileSync(path, 'utf8'), dirname(path))),
+    withWholeExamples(withLinkedFiles(readFileSync(path, 'utf8'), dirname(path)), path),
   ]),
 );
 

@@ -44,8 +44,15 @@ export async function searchNaively([file, ...settings]: NaiveCase): Promise<Sea
   );
 }
 
+/** The figures of Holds, divided by those of the naive search. */
+interface Ratios {
+  readonly states: number;
+  readonly time: number;
+  readonly memory: number;
+}
+
 /** @throws PeerError if the counts differ */
-async function rowOf(name: string, model: NaiveCase, count: number): Promise<string> {
+async function measureRatios(name: string, model: NaiveCase, count: number): Promise<Ratios> {
   const [file, ...settings] = model;
   const args = `${MODELS}/${file} --set ${settings.join()} --workers 1`;
   await warmUp(args);
@@ -60,24 +67,34 @@ async function rowOf(name: string, model: NaiveCase, count: number): Promise<str
     pairs.push({ holds: { ...report, ...usage }, naive });
   }
   const ratioOf = (figure: keyof Search) =>
-    twoDigits(medianOf(pairs.map(({ holds, naive }) => holds[figure] / naive[figure])));
-  const states = pairs[0]!.naive.states.toLocaleString('en');
-  return lineOf([name, states, ratioOf('cpuSeconds'), ratioOf('megabytes')]);
+    medianOf(pairs.map(({ holds, naive }) => holds[figure] / naive[figure]));
+  const { states } = pairs[0]!.naive;
+  return { states, time: ratioOf('cpuSeconds'), memory: ratioOf('megabytes') };
 }
 
-/** Prints a Markdown table, each row as soon as it is measured. */
+const rangeOf = (ratios: readonly number[]): string =>
+  `${twoDigits(Math.min(...ratios))} to ${twoDigits(Math.max(...ratios))}`;
+
+/** Prints a Markdown table, each row as soon as it is measured. The manual gets only the ranges. */
 export async function compareWithNaive(
   cases: readonly (readonly [name: string, model: NaiveCase])[],
   pairs: number,
   writes = false,
 ): Promise<void> {
-  const lines = [headerOf(['case'], ['states', 'CPU time ÷ naive', 'memory ÷ naive'])];
-  console.log(lines[0]);
+  console.log(headerOf(['case'], ['states', 'CPU time ÷ naive', 'memory ÷ naive']));
+  const all: Ratios[] = [];
   for (const [name, model] of cases) {
-    lines.push(await rowOf(name, model, pairs));
-    console.log(lines.at(-1));
+    const ratios = await measureRatios(name, model, pairs);
+    const { states, time, memory } = ratios;
+    console.log(lineOf([name, states.toLocaleString('en'), twoDigits(time), twoDigits(memory)]));
+    all.push(ratios);
   }
-  lines.push(captionOf(pairs));
-  console.log(lines.at(-1));
-  if (writes) writeBlock('baseline', lines);
+  console.log(captionOf(pairs));
+  if (!writes) return;
+  const times = rangeOf(all.map(({ time }) => time));
+  const memories = rangeOf(all.map(({ memory }) => memory));
+  writeBlock('baseline', [
+    `In ${all.length} cases, **Holds takes ${times} times the CPU time** of the naive search, and ${memories} times its memory.`,
+    captionOf(pairs),
+  ]);
 }

@@ -89,14 +89,14 @@ export const PEER_CASES: Readonly<Record<string, PeerCase>> = {
   },
 };
 
-/** The cases of `--parallel`, by name. Each takes Holds over a minute in one thread. */
+/** The cases of `--parallel`, by name. Each takes Holds over half a minute in one thread. */
 export const PARALLEL_CASES: Readonly<Record<string, PeerCase>> = {
   'objects and arrays: saga': {
     holds: `${MODELS}/saga.ts --set orders=4,depth=6`,
     tlc: { module: 'Saga' },
   },
-  'symmetry: MongoDB reconfiguration': {
-    holds: `${MODELS}/mongo-reconfig.ts --set servers=4,oplog=false,maxTerm=3`,
+  'MongoDB reconfiguration, with `--symmetry on`': {
+    holds: `${MODELS}/mongo-reconfig.ts --set servers=4,oplog=false,maxTerm=3 --symmetry on`,
     tlc: { module: 'MongoReconfig', config: 'LongMongoReconfig' },
   },
 };

@@ -12,25 +12,30 @@ const ENTRY = /^### `(\w+)`\n\n```typescript\n(.*?)\n```\n\n([^\n]+)/s;
 
 /** Related exports share a section, with a row each in this table. The first sentence of a description is the purpose. */
 const TABLE = /^\| Export \| Description \|\n.*?\n\n/ms;
-const ROW = /^\| `(?=(\w+))(.*?)` \| (.*?\.) /gm;
+const ROW = /^\| `(?=(\w+))(.*?)` \| (.*?\.) .*/gm;
+
+/** An entry, or a row, may name the section of a guide as its example. */
+const EXAMPLE = /^Example: \[.*?\]\(\.\.\/(.*?)#(.*?)\)/m;
+const EXAMPLE_OF_ROW = /\[Example\]\(\.\.\/(.*?)#(.*?)\)/;
 
 const entries = [...referencePages].flatMap(([page, content]) =>
   content.split(/^(?=#+ )/m).flatMap((text) => {
     const own = ENTRY.exec(text);
     const matches = own ? [own] : [...(TABLE.exec(text)?.[0] ?? '').matchAll(ROW)];
-    return matches.map(([, name = '', signature = '', purpose = '']) => ({
+    return matches.map(([whole, name = '', signature = '', purpose = '']) => ({
       page,
       name,
       signature,
       purpose,
       text,
+      example: EXAMPLE_OF_ROW.exec(whole) ?? EXAMPLE.exec(text),
     }));
   }),
 );
 
 /** The code of an entry, or of the section of a guide that it names as its example. */
-function examplesOf(text: string): string {
-  const [, path = '', anchor] = /^Example: \[.*?\]\(\.\.\/(.*?)#(.*?)\)/m.exec(text) ?? [];
+function examplesOf(text: string, example: RegExpExecArray | null): string {
+  const [, path = '', anchor] = example ?? [];
   const sections = pages.get(`docs/${path}`)?.split(/^(?=##+ )/m);
   const section = sections?.find((one) => anchorsIn(one)[0] === anchor) ?? text;
   return section.match(/^```ts\n.*?^```$/gms)?.join('\n') ?? '';
@@ -60,7 +65,7 @@ function docComment(file: string, name: string): string {
 /** The parameters of a signature without their types, as `name`, `name?` or `...name`. */
 function parametersOf(signature: string): readonly string[] {
   const innermostBrackets = /[({][^(){}]*[)}]/;
-  let [, list = ''] = /\((.*)\)/s.exec(signature.replace(/^expect\(\w+\)/, '')) ?? [];
+  let [, list = ''] = /\((.*)\)/s.exec(signature) ?? [];
   while (innermostBrackets.test(list)) list = list.replace(innermostBrackets, '');
   return list.match(/[\w.?]+(?=:)/g) ?? [];
 }
@@ -84,11 +89,11 @@ test('no example overwrites another', () => {
   expect(paths).toEqual([...new Set(paths)]);
 });
 
-describe.each(entries)('the entry of $name', ({ name, signature, purpose, text }) => {
+describe.each(entries)('the entry of $name', ({ name, signature, purpose, text, example }) => {
   const { file = '', value } = exported.get(name) ?? {};
 
   test('shows an example that uses it', () => {
-    const code = examplesOf(text).replaceAll(/^import [^;]*;|\/\/.*|'.*?'/gm, '');
+    const code = examplesOf(text, example).replaceAll(/^import [^;]*;|\/\/.*|'.*?'/gm, '');
     expect(code).toMatch(new RegExp(`\\b${name}\\b`));
   });
 
