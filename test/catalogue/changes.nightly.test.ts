@@ -7,8 +7,22 @@ import { checkIn, copyOfCatalogue, deleteLemmas, editModel } from './edited-cata
 
 const HOLDS = { code: 0, outcome: 'holds' };
 
-test.each(['raft-no-op', 'raft-separate-commit'])('%s holds with the lemmas', async (patch) => {
-  expect(await checkIn(copyOfCatalogue(patch), 'raft')).toMatchObject(HOLDS);
+/** No property is violated, but the change has left a part of the spec without effect. */
+const untested = (doubt: string) => ({ code: 1, outcome: 'holds', doubts: [doubt] });
+
+test('raft-separate-commit holds with the lemmas', async () => {
+  expect(await checkIn(copyOfCatalogue('raft-separate-commit'), 'raft')).toMatchObject(HOLDS);
+});
+
+test('raft-no-op violates no lemma, but hides the planted bug of figure 8', async () => {
+  const checked = await checkIn(copyOfCatalogue('raft-no-op'), 'raft');
+  expect(checked).toMatchObject(untested('variant-not-caught'));
+});
+
+test('a last agent violates no guarantee, but never votes, as one of them assumes', async () => {
+  const project = copyOfCatalogue('two-phase-commit-last-agent');
+  deleteLemmas(project);
+  expect(await checkIn(project, 'two-phase-commit')).toMatchObject(untested('vacuous-property'));
 });
 
 test.each([
@@ -16,7 +30,6 @@ test.each([
   ['paxos-skipped-ballots', 'paxos'],
   ['two-phase-commit-presumed-abort', 'two-phase-commit'],
   ['two-phase-commit-read-only', 'two-phase-commit'],
-  ['two-phase-commit-last-agent', 'two-phase-commit'],
   ['reads-stored-commit-index', 'raft-reads'],
   ['fencing-renewal', 'fencing'],
   ['fencing-hand-over', 'fencing'],

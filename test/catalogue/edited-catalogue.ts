@@ -38,12 +38,13 @@ export function deleteLemmas(project: string): void {
   }
 }
 
-/** Checks a spec of a project, in its default scopes or in one, and returns the report and the names of the violated properties. */
+/** Checks a spec of a project, in its default scopes or in one, and returns the report, the violated properties and the codes that void a pass. */
 export async function checkIn(project: string, spec: string, scope?: string) {
   const args = [spec, '--workers=1', '--format=json', ...(scope ? ['--scope', scope] : [])];
   const { code, out } = await started(args, 'check', {}, project);
   const report: JsonReport = JSON.parse(out);
   const { outcome, properties } = report;
   const violated = properties.filter(({ status }) => status === 'violated').map(({ name }) => name);
-  return { code, outcome, scope: report.scope, properties, violated };
+  const doubts = report.diagnostics.filter(({ voidsPass }) => voidsPass).map((one) => one.code);
+  return { code, outcome, scope: report.scope, properties, violated, doubts };
 }
