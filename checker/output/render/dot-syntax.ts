@@ -13,6 +13,10 @@ const toAscii = (text: string): string =>
     .replaceAll('→', '->')
     .replaceAll('…', '...')
     .replaceAll('≠', '!=')
+    .replaceAll('≤', '<=')
+    .replaceAll('‹', '<')
+    .replaceAll('›', '>')
+    .replaceAll('⏎', '\\n')
     .replaceAll(/[−–]/g, '-')
     .replaceAll(/[“”]/g, '"')
     .replaceAll('\u00a0', ' ');

@@ -154,6 +154,10 @@ test.each(['"] a [label="', '\\N \\G \\l \\', '&amp; &#65; <b>b</b>', '*/ a /* /
   },
 );
 
+test('bounds and the bytes of a network are spelt in ASCII', async () => {
+  expect(await verdictOf('log ≤ 2, ‹rain⏎›')).toContain('log <= 2, <rain\\n>');
+});
+
 test('a very long word is truncated', async () => {
   expect(await verdictOf('&'.repeat(20_000))).toMatch(/^Violated: [& ]+\.\.\. [& ]+\.\.\.$/);
 });
