@@ -31,10 +31,10 @@ test('the data of packages counts, unless it differs between runs or machines', 
   expect(await all('2')).toEqual({ code: 1, changed });
 }, 240_000);
 
-test('the results that version 1.0 wrote on Node.js 20 pass on any version of Node.js', {
+test('the results that version 1.10 wrote on Node.js 20 pass on any version of Node.js', {
   tags: ['full'],
   timeout: 240_000,
 }, async () => {
-  copyFileSync(new URL('packages-1.0.json', import.meta.url), RESULTS);
+  copyFileSync(new URL('packages-1.10.json', import.meta.url), RESULTS);
   expect(await all('1')).toEqual({ code: 0, changed: [] });
 });
