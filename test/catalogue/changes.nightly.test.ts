@@ -68,7 +68,7 @@ test.each([
   ['membership-first-configuration', 'raft-membership', 'leaders have every committed entry'],
   ['membership-first-configuration', 'raft-one-server', 'leaders have every committed entry'],
   ['membership-empty-log-forgets', 'raft-one-server', 'at most one server leads in a term'],
-  ['membership-command-hides-a-change', 'raft-one-server', 'leaders have every committed entry'],
+  ['membership-command-hides-a-change', 'raft-one-server', 'at most one server leads in a term'],
   [
     'membership-removed-leader-counts-itself',
     'raft-one-server',
@@ -77,7 +77,7 @@ test.each([
   [
     'membership-removed-leader-counts-itself-for-commands',
     'raft-one-server',
-    'a leader commits an entry of its own term, which majorities have',
+    'leaders have every committed entry',
   ],
   ['reads-half-is-a-majority', 'raft-reads', 'what is applied is in the logs of a majority'],
   ['reads-stale-vote', 'raft-reads', 'at most one server leads in a term'],
