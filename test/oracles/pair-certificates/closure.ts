@@ -214,7 +214,8 @@ export class ClosureCheck {
     const [claimed, image] = [certificate.cells[index], renamed(facts ?? null, mapping)];
     if (claimed?.round !== round || claimed.history !== textOf(image)) return false;
     const { rows, positionOf } = getOrCreate(this.#reached, index, () =>
-      this.#read({ ...claimed, facts: image }),
+      // Without a history variable, properties see `undefined`.
+      this.#read({ ...claimed, facts: facts === undefined ? undefined : image }),
     );
     const images = getOrCreate(this.#images, mapping, () => new Map());
     return {

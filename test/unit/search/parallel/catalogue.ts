@@ -19,7 +19,6 @@ interface Recorded {
     states: number;
     transitions: number;
     depth: number;
-    revisions?: readonly string[];
   }[];
   readonly variants: readonly { name: string; violates: string; steps?: number }[];
 }
@@ -52,12 +51,15 @@ export const comparisons = recorded.flatMap(({ spec: name, scopes, variants }) =
     configureScopes(spec, selection).some((scope) => obstacleToThreads(scope) === undefined);
   const ofScopes = scopes
     .filter((scope) => qualifies({ scope: scope.name ?? undefined }))
-    .map(({ name: scope, revisions, ...counts }) => ({
+    .map(({ name: scope, ...counts }) => ({
       title: `${name} has its counts in the scope ${scope ?? 'that it declares'}`,
       async run() {
         const args = [name, ...(scope ? ['--scope', scope] : [])];
         // A parallel search checks a refinement without symmetry.
-        const { states, transitions, depth } = revisions?.some((one) => one.startsWith('symmetry'))
+        const isRefinement = configureScopes(spec, { scope: scope ?? undefined }).some(
+          ({ properties }) => properties.some(({ kind }) => kind === 'refinement'),
+        );
+        const { states, transitions, depth } = isRefinement
           ? await jsonOf([...args, '--strategy', 'bfs', '--symmetry', 'off'])
           : counts;
         const report = await reportOf(...args);

@@ -1,5 +1,6 @@
 import { Map } from 'immutable';
 import { expect, test } from 'vitest';
+import { checkSpec } from '../../../../../checker/commands/check-spec.ts';
 import { check as checkInLibrary } from '../../../../../checker/commands/library/check.ts';
 import {
   behaviour,
@@ -10,7 +11,10 @@ import {
   spec,
   system,
 } from '../../../../../checker/index.ts';
+import { configureScopes } from '../../../../../checker/language/spec/configuration.ts';
+import { warningsOf } from '../../../../../checker/search/engine/diagnostic.ts';
 import { run } from '../../../commands/cli/fake-io.ts';
+import { checkInTurns } from '../../parallel/simulated-threads.ts';
 
 type Laps = Map<ProcessId, number>;
 
@@ -62,6 +66,13 @@ test('otherwise the report and the library say that symmetry was sampled', async
     ...{ outcome: 'holds', states: 12_650 },
     notes: [expect.stringContaining("symmetry: 'on'")],
   });
+});
+
+test('the sample is no warning in a parallel search either', async () => {
+  const options = { symmetry: true, limits: {}, seed: 1, threads: 2 };
+  const { result } = await checkSpec(configureScopes(race(21)), options, checkInTurns);
+  expect(result.symmetry).toMatchObject({ isProven: false });
+  expect(warningsOf(result).map(({ code }) => code)).not.toContain('sampled-symmetry');
 });
 
 test('a rare asymmetric action is rejected late in a large search', async () => {
