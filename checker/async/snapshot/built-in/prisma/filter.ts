@@ -128,7 +128,7 @@ function comparison(
   };
 }
 
-/** Two texts as a DateTime or Decimal column would compare them, if they may be from one. Versions such as 1.1 and 1.10 are not equal. */
+/** Two strings as a DateTime or Decimal column would compare them, if they may be from one. Versions such as 1.1 and 1.10 are not equal. */
 function typedTexts(pair: readonly string[], isOrdering: boolean): readonly unknown[] {
   if (pair.every(isIsoDate)) return pair.map((text) => Date.parse(text));
   const numbers = pair.map(Number);
