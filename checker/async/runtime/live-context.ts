@@ -22,6 +22,14 @@ export function runAs<Result>(owner: unknown, code: () => Result): Result {
 /** The owner of the running code; undefined for code that Holds has not started, such as a test runner. */
 export const currentOwner = (): unknown => tracker.storage?.getStore();
 
+/**
+ * Ends the ownership of a callback that has thrown. Node.js 24 and later would keep the context of a `nextTick` callback, and give it to
+ * the events of all sockets that the process accepts afterwards.
+ */
+export function leaveFailedCallback(): void {
+  if (currentOwner() !== undefined) tracker.storage?.enterWith(undefined);
+}
+
 /** Decides which runtime the code of each owner gets. Without a function, all code gets the real one. */
 export function resolveOwnersWith(resolve: typeof tracker.resolve): void {
   tracker.resolve = resolve;

@@ -5,6 +5,7 @@
 
 import type { EventEmitter } from 'node:events';
 import { callerLocation } from '../../language/findings/stack.ts';
+import { leaveFailedCallback } from './live-context.ts';
 import { replaceIn, wrapMethod } from './patch.ts';
 import { type Runtime, rejectUse } from './runtime.ts';
 import { builtIn, shared } from './shared.ts';
@@ -79,6 +80,8 @@ function emit(runtime: Runtime, event: unknown, ...args: readonly unknown[]): bo
   if (event === 'uncaughtException') raise(runtime, args[0]);
   else if (event === 'unhandledRejection') raiseRejection(runtime, args[0], args[1]);
   else return emitterOf(runtime).emit(typeof event === 'symbol' ? event : String(event), ...args);
+  // Node.js names the origin of the error. Code that emits the event itself goes on running, and must keep its owner.
+  if (args[1] === 'uncaughtException') leaveFailedCallback();
   return true;
 }
 

@@ -169,3 +169,24 @@ test('real sockets work again after a check', async () => {
   await expect.poll(() => received).toEqual(['a connection', 'x']);
   received.length = 0;
 });
+
+test('other code in the process keeps its sockets during a check, even if a task has thrown before', async () => {
+  const throwInTick = () =>
+    process.nextTick(() => {
+      throw new Error('unhandled');
+    });
+  expect((await attempt(throwInTick)).verdict).toBe('VIOLATED');
+  const echo = net.createServer((socket) => socket.pipe(socket)).listen(0, host);
+  const bystander = net.connect(await listening(echo), host);
+  let echoes = 0;
+  bystander.on('data', () => bystander.write(`${++echoes}`)).write('0');
+  const client = () => {
+    const socket = net.connect(port, SERVER).on('error', ignore);
+    return { send: () => void socket.write('x') };
+  };
+  const seen = await outcomesOf({ server, client }, () => echoes, { disconnect: 1 }).finally(() => {
+    bystander.removeAllListeners('data').end();
+    echo.close();
+  });
+  expect(seen.length).toBeGreaterThan(1);
+});
