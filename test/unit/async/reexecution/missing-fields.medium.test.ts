@@ -111,6 +111,15 @@ test.each<[string, Test, readonly string[], typeof reply?]>([
   expect(getterCalls).toBe(0);
 });
 
+test.each<[string, string, Test]>([
+  ['resembles a field', 'UNTESTED', ({ seat }) => !(seat.dta?.bookings > 1)],
+  ['resembles a nested field', 'UNTESTED', ({ seat }) => !(seat.data.booking > 1)],
+  ['may be optional', 'HOLDS', ({ seat }) => !seat.isBroken],
+])('a pass with an unknown name that %s is %s', async (_, verdict, holds) => {
+  for (const property of [invariant, atEnd])
+    expect((await checkWith(property, holds, book)).verdict).toBe(verdict);
+});
+
 test('the warnings name the cause and the remedy', async () => {
   const result = await checkWith(
     atEnd,
