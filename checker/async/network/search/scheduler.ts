@@ -38,13 +38,9 @@ export class NetworkScheduler {
       context.journal.endSetUp();
     });
     this.order.deliveries.onConnect = ({ node, peer }) => {
+      context.search.hasConnected = true;
       for (const name of [node, peer.node]) this.faults.outages.delete(name);
     };
-  }
-
-  get isUndisturbed(): boolean {
-    const { preemptions } = this.#context.search.settings;
-    return !this.faults.hasStruck && this.preemptionsLeft === preemptions;
   }
 
   /** A step is forced if it has no alternative, not even one with an extreme random number, and spends no budget. */

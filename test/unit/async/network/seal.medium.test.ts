@@ -76,7 +76,9 @@ describe('a node gets the requests for the port of a real listener', () => {
         code = Object(await get(`http://${host}:${port}`)).code;
       },
     });
-    expect(await outcomesOf({ client }, () => code)).toEqual(['ECONNREFUSED']);
+    const other = () =>
+      net.createServer((socket) => socket.resume()).listen(1, () => net.connect(1));
+    expect(await outcomesOf({ client, other }, () => code)).toEqual(['ECONNREFUSED']);
   });
 });
 
