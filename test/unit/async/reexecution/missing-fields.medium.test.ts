@@ -114,6 +114,7 @@ test.each<[string, Test, readonly string[], typeof reply?]>([
 test.each<[string, string, Test]>([
   ['resembles a field', 'UNTESTED', ({ seat }) => !(seat.dta?.bookings > 1)],
   ['resembles a nested field', 'UNTESTED', ({ seat }) => !(seat.data.booking > 1)],
+  ['resembles a later field', 'UNTESTED', ({ ann }) => ann.reslt !== 1],
   ['may be optional', 'HOLDS', ({ seat }) => !seat.isBroken],
 ])('a pass with an unknown name that %s is %s', async (_, verdict, holds) => {
   for (const property of [invariant, atEnd])
