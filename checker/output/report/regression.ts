@@ -126,6 +126,10 @@ export function rowStatus(row: RegressionRow): 'passed' | 'failed' | 'undecided'
     : 'undecided';
 }
 
+/** The status that the report marks and counts, for which changed counts are a failure too. */
+const shownStatus = (row: RegressionRow) =>
+  !isCheckError(row) && row.hasOtherCounts ? 'failed' : rowStatus(row);
+
 /** Whether a file has the new content, or an equivalent one, or need not exist. */
 export const isCurrent = ({ state }: ComparedFile): boolean =>
   ['identical', 'equivalent', 'omitted', 'written'].includes(state);
@@ -161,7 +165,7 @@ export function regressionLines(row: RegressionRow, width: number, ansi: Colours
     passed: ['✓', ansi.green] as const,
     failed: ['✗', ansi.red] as const,
     undecided: ['?', ansi.yellow] as const,
-  }[!isCheckError(row) && row.hasOtherCounts ? 'failed' : rowStatus(row)];
+  }[shownStatus(row)];
   if (isCheckError(row)) {
     const name = escapeInvisible(checkName(row)).padEnd(width);
     return [`${colour(symbol)} ${name}  ${colour('not checked')}`, ...errorLines(row), ''].join(
@@ -262,7 +266,7 @@ export function regressionSummary(run: RegressionRun, ansi: Colours): string {
   const line =
     passed === planned && !isOnFile(run)
       ? 'Failed: the result files do not match the specs, although no verdict is unexpected'
-      : countLine(run, passed);
+      : countLine(run);
   return [
     '',
     ansi.bold(passed === planned && isOnFile(run) ? ansi.green(line) : ansi.red(line)),
@@ -287,7 +291,8 @@ export function regressionSummary(run: RegressionRun, ansi: Colours): string {
   ].join('\n');
 }
 
-function countLine(run: RegressionRun, passed: number): string {
+function countLine(run: RegressionRun): string {
+  const passed = run.rows.filter((row) => shownStatus(row) === 'passed').length;
   const skipped = run.selection?.skipped.length ?? 0;
   const note = skipped === 0 ? '' : `, ${pluralise(skipped, 'spec')} skipped`;
   return isAllSkipped(run)

@@ -60,6 +60,16 @@ test('a count is also named if the edit makes a witness unreachable', async () =
   expect(out).toContain("scope 'long': states 9 → 3");
 });
 
+test('the summary counts only the checks that have a tick', async () => {
+  const failing = { ...counter({ guard: 2 }), name: 'other' };
+  const { files } = await run(['check', '--all', '--update'], [counter({})]);
+  const { out } = await run(['check', '--all'], [counter({ guard: 4 }), failing], {
+    files,
+  });
+  expect(out).toContain('Its counts have changed');
+  expect(out).toContain(`\n${out.match(/^✓/gm)?.length ?? 0} of 4 checks as expected`);
+});
+
 test("the length of a variant's counterexample is a count", async () => {
   expect((await afterEdit({ stride: 2 })).out).toContain('variant overshoots: steps 10 → 5');
 });
