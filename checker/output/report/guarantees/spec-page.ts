@@ -125,7 +125,9 @@ function scopeRows(spec: Spec, results: SpecResults): readonly (readonly string[
     const settings = headingSettings({ ...spec, parameters }, isAsync).filter(
       ([key, value]) => value !== UNLIMITED || spec.bounds[key]?.limit !== UNLIMITED,
     );
-    const cells = [false, true].map((side) => settings.filter(([key]) => isFault(key) === side));
+    // Unlike a heading, the page lists the usual timing budgets, so that it shows when a spec turns one off.
+    const faults = Object.entries(parameters).filter(([key, value]) => isFault(key) && value !== 0);
+    const cells = [settings.filter(([key]) => !isFault(key)), faults];
     const isDeep = name !== null && deepScopesOf(spec).includes(name);
     return [
       text(name ?? 'default') + (isDeep ? '<br>(only with `--all` or `--scope`)' : ''),

@@ -1,5 +1,5 @@
 import { expect, test } from 'vitest';
-import type { Spec } from '../../../../checker/index.ts';
+import { inEveryOrder, invariant, type Spec, spec } from '../../../../checker/index.ts';
 import { lockServerSpec } from '../../../../specs/lock-server.ts';
 import { run } from '../cli/fake-io.ts';
 import { roomSpec } from '../cli/small-specs.ts';
@@ -107,5 +107,21 @@ test('a page lists the assumptions of its spec', async () => {
   );
   expect(files.get(PAGE)).toContain(
     '## Assumptions\n\n- The spec leaves out the action knock.\n\n',
+  );
+});
+
+test.each([
+  [{}, 'lateStart 1, slowCall 1'],
+  [{ lateStart: 0 }, 'slowCall 1'],
+  [{ lateStart: 0, slowCall: 0 }, 'none'],
+])('with the faults %j, the page of async code lists %s', async (faults, listed) => {
+  const nap = () => new Promise((resolve) => setTimeout(resolve, 10, 'rested'));
+  const naps = spec(inEveryOrder({ name: 'naps', world: {}, tasks: { ann: nap, bob: nap } }), {
+    about: 'two tasks sleep',
+    faults,
+    properties: [invariant('ann rests', ({ ann }) => ann.at !== 'done' || ann.result === 'rested')],
+  });
+  expect((await committed(naps)).get('counterexamples/naps/README.md')).toContain(
+    `| default | preemptions 2, maxSteps 50 | ${listed} |`,
   );
 });
