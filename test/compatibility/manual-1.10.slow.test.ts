@@ -77,7 +77,9 @@ const project = upgradedCopy();
 const bugs = await specsIn(join(project, 'bugs'));
 const specs = [...bugs, ...(await specsIn(join(project, 'specs')))];
 
-test.each(tracesIn(FROZEN))('%s replays', (path) => expectToReplay(path, specs));
+test.each(tracesIn(FROZEN))('%s replays', async (path) => {
+  await expectToReplay(path, specs);
+});
 
 test('only the verdicts that "Upgrading" names have changed, and no guarantee has', async () => {
   const options = ['--all', '--update', '--workers', '1', '--format', 'json'];

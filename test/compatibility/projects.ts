@@ -26,8 +26,10 @@ export const tracesIn = (folder: string): readonly string[] =>
     .filter((path) => /counterexamples\/.+\/.+\.json$/.test(path))
     .toSorted();
 
-export async function expectToReplay(path: string, specs: readonly Spec[]): Promise<void> {
+/** Expects `replay` to confirm a trace, and returns its report. */
+export async function expectToReplay(path: string, specs: readonly Spec[]): Promise<string> {
   const files = new Map([[path, readFileSync(path, 'utf8')]]);
   const { code, out, err } = await run(['replay', path], specs, { files });
   expect.soft(code, `${path}\n${out}${err}`).toBe(0);
+  return out;
 }

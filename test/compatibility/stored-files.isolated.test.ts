@@ -22,7 +22,7 @@ interface Search {
   readonly revisions?: readonly string[];
 }
 
-/** A stored scope, variant or trace as it must be read. In these files, only async code has `interruptions`. */
+/** A stored scope, variant or trace as it must be read. In these files, only async code from before 2.0 has `interruptions`. */
 function migrated({ revisions, ...search }: Search): Search {
   const { interruptions, answers, ...others } = search.parameters ?? {};
   const parameters =
@@ -62,11 +62,17 @@ test.each(tracesIn(STORED))('%s opens whole', (path) => {
   expect(traceFromJson(read(path))).toEqual(migrated(JSON.parse(read(path))));
 });
 
-describe.each(sets.filter((set) => !needsServer(set)))('%s', (set) => {
-  test.each(tracesIn(set))('%s replays', async (path) => {
-    await expectToReplay(path, await specsIn(`${set}/specs`));
-  });
-});
+/** Times and texts may differ from those in a trace, but the violated property may not. */
+function testReplays(set: string): void {
+  for (const path of tracesIn(set))
+    test(`${path} replays`, async () => {
+      const report = await expectToReplay(path, await specsIn(`${set}/specs`));
+      const { name, shows } = JSON.parse(read(path)).property;
+      if (shows === 'violation') expect(report).toContain(`\nViolated: ${name}\n`);
+    });
+}
+
+for (const set of sets) if (!needsServer(set)) testReplays(set);
 
 test('--from continues a holds-trace/1 of async code, including its invisible steps', {
   tags: ['full'],
@@ -100,9 +106,5 @@ describe.skipIf(missingPostgres)('with PostgreSQL', () => {
     await postgres.stop();
   });
 
-  describe.each(withServer)('%s', (set) => {
-    test.each(tracesIn(set))('%s replays', async (path) => {
-      await expectToReplay(path, await specsIn(`${set}/specs`));
-    });
-  });
+  for (const set of withServer) testReplays(set);
 });
