@@ -1,4 +1,5 @@
 import { ModelError } from '../../language/errors.ts';
+import { redactText } from '../../language/values/secrets.ts';
 import { fitTo } from '../../output/report/fit.ts';
 import { savedFileLines } from '../../output/report/terminal.ts';
 import { colourOf, VERDICT_LABELS } from '../../output/report/verdict.ts';
@@ -36,7 +37,8 @@ export async function runHistory(
     io.out.write(
       fitTo(
         io.out,
-        () => `  ${colourOf(outcome, colours)(VERDICT_LABELS[outcome])}  ${file}: ${text}\n`,
+        () =>
+          `  ${colourOf(outcome, colours)(VERDICT_LABELS[outcome])}  ${file}: ${redactText(text)}\n`,
       ),
     );
     codes.push(EXIT_CODES[outcome]);

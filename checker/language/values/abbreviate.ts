@@ -4,6 +4,7 @@ import { sumOf } from '../collections.ts';
 import type { Json } from './canonical.ts';
 import { formatJson } from './format.ts';
 import { decodeJson, type JsonObject } from './json.ts';
+import { redactProse } from './secrets.ts';
 
 /** The minimum width of a nested value, in characters. */
 const MIN_WIDTH = 24;
@@ -67,5 +68,9 @@ function abbreviateFields(fields: JsonObject, width: number): string {
 }
 
 /** Shortens a string to at most this length, with an ellipsis, and without splitting a surrogate pair. */
-export const truncate = (text: string, maxLength: number): string =>
-  text.length <= maxLength ? text : `${text.slice(0, maxLength - 1).replace(/\p{Cs}$/u, '')}…`;
+export function truncate(whole: string, maxLength: number): string {
+  // The beginning of a secret could not be recognised afterwards.
+  const text = whole.length <= maxLength ? whole : redactProse(whole);
+  if (text.length <= maxLength) return text;
+  return `${text.slice(0, maxLength - 1).replace(/\p{Cs}$/u, '')}…`;
+}

@@ -3,12 +3,20 @@
  * states of a search always keep the real values.
  */
 
+import { range } from '../collections.ts';
 import { ignoringErrors } from '../errors.ts';
-import { isPlain } from './canonical-key.ts';
+import { isObjectLiteral } from './malformed-values.ts';
+import {
+  hasPieces,
+  type SecretSpan,
+  type SecretStrings,
+  spansOf,
+  withoutPieces,
+} from './secret-pieces.ts';
 import { sortedBy } from './sort-by-key.ts';
 
 /** A shorter value, such as `production` or a port, is likely to occur in reports for other reasons. */
-const MIN_LENGTH = 12;
+export const MIN_SECRET_LENGTH = 12;
 
 /** An abbreviation may cut a value off. A shorter beginning than this reveals little, and could be that of anything. */
 const MIN_PREFIX_LENGTH = 6;
@@ -19,6 +27,10 @@ const IN_SETTING = /(?<=password=)(?![$?])(?:'[^']*'|(?:(?!\\+")[^\s&'"])+)/gi;
 
 /** The password of a URL within one string literal, so that the code around it keeps its meaning. */
 const IN_SOURCE = /(?<=:\/\/[\w.%~-]*:)(?:(?!\$\{)[^\s'"`\\/])+(?=@)/g;
+
+/** An error of `JSON.parse` quotes one character of its input, and up to ten on either side. */
+const JSON_ERROR =
+  /Unexpected token '.{1,2}', (?:\.{3})?\\*"(.*?)\\*"(?:\.{3})? is not valid JSON/gs;
 
 /** The latest value of each environment variable that the program has read. */
 const variables = new Map<string, string | undefined>();
@@ -34,16 +46,50 @@ const passwords = new Map<string, RegExp>();
 
 const escapeString = (text: string): string => JSON.stringify(text).slice(1, -1);
 const escapePattern = (text: string): string => text.replace(/[^\w\s]/g, '\\$&');
-const isLong = (value = ''): boolean => value.length >= MIN_LENGTH;
+const isLong = (value = ''): boolean => value.length >= MIN_SECRET_LENGTH;
 const longestFirst = (a: string, b: string): number => b.length - a.length;
 
-/** Holds puts a value into JSON, which may be within JSON, and then onto one line. */
+const bytesOf = (text: string): readonly number[] => [...new TextEncoder().encode(text)];
+
+const hexOf = (text: string): string =>
+  bytesOf(text)
+    .map((byte) => byte.toString(16).padStart(2, '0'))
+    .join('');
+
+/** The UTF-8 of a text with one character for each byte, as in a header or a search of the wire. */
+const latin1Of = (text: string): string =>
+  bytesOf(text)
+    .map((byte) => String.fromCharCode(byte))
+    .join('');
+
+const urlEncodingsOf = (text: string): readonly string[] => [
+  ...(ignoringErrors(() => [encodeURIComponent(text), encodeURI(text)]) ?? []),
+  String(new URLSearchParams({ '': text })).slice(1),
+  new URL(`http://host/?${text}`).search.slice(1),
+];
+
+/** A value may be put into a URL, or into JSON, which may be within JSON. Holds then shows it on one line. */
 const spellingsOf = (value: string): readonly string[] =>
-  [value, value.trim()]
-    .flatMap((text) => [text, escapeString(text), escapeString(escapeString(text))])
-    .flatMap((text) => [text, text.replaceAll(/\p{C}/gu, '·')])
+  [...new Set([value, value.trim()])]
+    .filter(isLong)
+    .flatMap((text) => [
+      text,
+      escapeString(text),
+      escapeString(escapeString(text)),
+      ...urlEncodingsOf(text),
+    ])
+    .flatMap((text) => [text, latin1Of(text), text.replaceAll(/\p{C}/gu, '·')])
     .flatMap((text) => [text, text.replaceAll(/\s+/g, ' ')])
     .filter(isLong);
+
+const runsOf = (text: string): readonly string[] =>
+  range(0, text.length - MIN_PREFIX_LENGTH + 1).map((at) => text.slice(at, at + MIN_PREFIX_LENGTH));
+
+/** The shortest pieces by which a variable's value is recognised inside another string. */
+export const piecesOf = (name: string): readonly string[] => [
+  ...[...new Set(spellingsOf(variables.get(name) ?? ''))].flatMap(runsOf),
+  ...runsOf(variables.get(name) ?? '').map(hexOf),
+];
 
 export const isNoted = (name: string, value: string | undefined): boolean =>
   variables.has(name) && variables.get(name) === value;
@@ -54,7 +100,9 @@ export function noteVariable(name: string, value: string | undefined): void {
   variables.set(name, value);
   if (value === undefined || !isLong(value)) return;
   if ([...publicNames].some((text) => text.includes(value))) return;
-  const all = [...spellingsOf(value).map((text) => [text, name] as const), ...spellings];
+  // A trace shows a Buffer in hexadecimal.
+  const texts = [...spellingsOf(value), hexOf(value)];
+  const all = [...texts.map((text) => [text, name] as const), ...spellings];
   spellings = new Map(all.sort(([a], [b]) => longestFirst(a, b)));
 }
 
@@ -76,17 +124,40 @@ function withoutVariables(text: string): string {
   let rest = text;
   for (const [value, name] of isLong(text) ? spellings : [])
     rest = rest.replaceAll(value, () => `$${name}`);
+  rest = rest.replace(JSON_ERROR, (message, quoted: string) =>
+    hasPieces() || beginningAtEnd(quoted) ? 'Unexpected token: … is not valid JSON' : message,
+  );
   return rest.includes('…') ? rest.replaceAll(/[^…]+…?/g, withoutCutValue) : rest;
 }
 
 /** Replaces the beginning of a value with which an abbreviated text ends. */
 function withoutCutValue(text: string): string {
-  for (const [value, name] of text.endsWith('…') ? spellings : []) {
+  const cut = text.endsWith('…') ? beginningAtEnd(text.slice(0, -1)) : undefined;
+  return cut ? `${text.slice(0, cut.start)}$${cut.name}…` : text;
+}
+
+/** The beginning of a value with which a text ends. */
+function beginningAtEnd(text: string): SecretSpan | undefined {
+  for (const [value, name] of spellings) {
     const prefix = value.slice(0, MIN_PREFIX_LENGTH);
-    for (let at = text.indexOf(prefix); at >= 0; at = text.indexOf(prefix, at + 1))
-      if (value.startsWith(text.slice(at, -1))) return `${text.slice(0, at)}$${name}…`;
+    const first = text.indexOf(prefix, text.length - value.length);
+    for (let start = first; start >= 0; start = text.indexOf(prefix, start + 1))
+      if (value.startsWith(text.slice(start))) return { start, end: text.length, name };
   }
-  return text;
+  return undefined;
+}
+
+/** The values of variables in a stream, in order: whole ones, the beginning of one at its end, and the given pieces. */
+export function findSecrets(
+  stream: string,
+  pieces: SecretStrings = new Map(),
+): readonly (SecretSpan & { readonly isPart: boolean })[] {
+  const last = beginningAtEnd(stream);
+  const beginning = last ? [[stream.slice(last.start), last.name] as const] : [];
+  return spansOf(stream, new Map([...spellings, ...pieces, ...beginning])).map((span) => ({
+    ...span,
+    isPart: !spellings.has(stream.slice(span.start, span.end)),
+  }));
 }
 
 const isPlaceholder = (text: string): boolean => text[0] === '$' && variables.has(text.slice(1));
@@ -97,9 +168,11 @@ const withoutPasswords = (text: string): string =>
 /** Hides the values of environment variables, and the passwords in URLs and connection strings. */
 export const redactText = (text: string): string => withoutPasswords(withoutVariables(text));
 
-/** Also hides the passwords of servers. Those may be ordinary words, so it suits only text that no code reads. */
+const redactKey = (text: string): string => withoutPieces(redactText(text));
+
+/** Also hides the pieces of secrets and the passwords of servers. Those may be ordinary words, so it suits only text that no code reads. */
 export const redactProse = (text: string): string =>
-  [...passwords.values()].reduce((rest, pattern) => rest.replace(pattern, '…'), redactText(text));
+  [...passwords.values()].reduce((rest, pattern) => rest.replace(pattern, '…'), redactKey(text));
 
 /** Hides the passwords of the URLs that are written out in source code. */
 export const redactSource = (code: string): string => code.replace(IN_SOURCE, '…');
@@ -118,7 +191,8 @@ function rewrite(data: unknown, how: Rewriting): unknown {
     const items = data.map((item) => rewrite(item, how));
     return items.every((item, index) => Object.is(item, data[index])) ? data : items;
   }
-  return isPlain(data) ? rewriteFields(data, how) : data;
+  const isPlain = typeof data === 'object' && data !== null && isObjectLiteral(data);
+  return isPlain ? rewriteFields(data, how) : data;
 }
 
 function rewriteFields(data: object, how: Rewriting): object {
@@ -146,7 +220,7 @@ export const redact = <Data>(data: Data, except: readonly string[] = []): Data =
 
 /** Like `redact`, but applies `redactProse` to the strings. */
 export const redactServerData = <Data>(data: Data): Data =>
-  rewritten(data, { value: redactProse, key: redactText });
+  rewritten(data, { value: redactProse, key: redactKey });
 
 /**
  * The form in which a replay compares a saved trace with the model. Each `$NAME` is given its present value, which may be too short to be

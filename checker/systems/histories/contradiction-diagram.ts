@@ -1,5 +1,6 @@
 import { formatCall, formatResult } from '../../language/linearizability/format-call.ts';
 import { escapeInvisible } from '../../language/values/escape.ts';
+import { redactText } from '../../language/values/secrets.ts';
 import {
   CHANGE,
   callStyle,
@@ -42,7 +43,7 @@ export function drawContradiction(
     .toSorted((a, b) => a.from - b.from);
   const clients = [...new Set(visibleCalls.map(({ client }) => client))];
   const nameWidth = Math.max(
-    ...clients.map((client) => textWidth(escapeInvisible(client), LANE_NAME)),
+    ...clients.map((client) => textWidth(escapeInvisible(redactText(client)), LANE_NAME)),
   );
   const axis = layOutTimeAxis(visibleCalls, start, end, nameWidth + 3 * PADDING);
   const x = (time: number) => axis.get(Math.min(Math.max(time, start), end))!;
@@ -69,7 +70,9 @@ export function drawContradiction(
     lines,
     boxes: [
       label(heading, 0, 0, HEADING),
-      ...clients.map((client, lane) => label(client, 0, TOP + lane * LANE + 5, LANE_NAME)),
+      ...clients.map((client, lane) =>
+        label(redactText(client), 0, TOP + lane * LANE + 5, LANE_NAME),
+      ),
       ...[...axis].map(([time, position]) => {
         const bounds = { left: position - LANE / 2, top: bottom + 4, width: LANE, height: 16 };
         const text = [wrapText(String(time), SMALL, Infinity)];
@@ -109,6 +112,8 @@ function layOutTimeAxis(
 
 const barLabel = ({ call, to, answer: response }: RecordedCall): string =>
   clip(
-    escapeInvisible(to === undefined ? `${formatCall(call)} …` : formatResult(call, response)),
+    escapeInvisible(
+      redactText(to === undefined ? `${formatCall(call)} …` : formatResult(call, response)),
+    ),
     MAX_LABEL_LENGTH,
   );

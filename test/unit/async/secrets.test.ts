@@ -1,10 +1,22 @@
 import { inspect } from 'node:util';
 import { Set } from 'immutable';
 import { afterEach, describe, expect, test, vi } from 'vitest';
+import { formatCell } from '../../../checker/async/servers/postgres/describe.ts';
 import { parseEndpoint } from '../../../checker/async/servers/url.ts';
+import { truncateLine } from '../../../checker/async/tasks/step-text.ts';
+import { formatValue } from '../../../checker/async/tasks/values/format-value.ts';
+import { snapshotOf } from '../../../checker/async/tasks/values/snapshot.ts';
 import { check } from '../../../checker/commands/library/check.ts';
 import { atEnd, inEveryOrder, invariant, spec, vocabulary } from '../../../checker/index.ts';
-import { redact, redactProse, redactSource } from '../../../checker/language/values/secrets.ts';
+import { range } from '../../../checker/language/collections.ts';
+import { formatJson } from '../../../checker/language/values/json.ts';
+import {
+  noteVariable,
+  redact,
+  redactProse,
+  redactSource,
+} from '../../../checker/language/values/secrets.ts';
+import { clip } from '../../../checker/output/text/layout.ts';
 
 const URL = 'postgres://app:hush%2Fhush@db.test/app_test';
 
@@ -80,6 +92,28 @@ test('keys that differ only in their passwords stay apart', () => {
 test('source code loses the passwords in its literals, and keeps its meaning', () => {
   const rest = `; b = \`redis://:\${word}@db\`; c = "redis://:"+word+"@db"`;
   expect(redactSource(`a = 'redis://app:hu$h@db'${rest}`)).toBe(`a = 'redis://app:…@db'${rest}`);
+});
+
+const LONG = '.'.repeat(1 << 16);
+
+test.each<[string, number, (text: string) => string]>([
+  ['an argument', 200, formatValue],
+  [
+    'a long argument',
+    500,
+    (text) => JSON.stringify(Object.values(Object(snapshotOf([text + LONG], '')))[0]),
+  ],
+  ['a Buffer', 100, (text) => formatValue(snapshotOf(Buffer.from(text), ''))],
+  ['a step', 70, (text) => truncateLine(text, 70)],
+  ['a cell of a table', 70, (text) => clip(text, 70)],
+  ['a long string', 60, (text) => formatJson(text + '.'.repeat(1000))],
+  ['a value in PostgreSQL', 20, (text) => formatCell(Buffer.from(text))],
+])('the abbreviation of %s leaves nothing of a secret', (_, length, abbreviate) => {
+  const [first, second] = ['Q3ZK8-made-up-4711', 'w7pxm+invented/081'].map((key) => {
+    noteVariable('CUT_KEY', key);
+    return range(length - 20, length).map((at) => redactProse(abbreviate('.'.repeat(at) + key)));
+  });
+  expect(second).toEqual(first);
 });
 
 afterEach(() => void vi.unstubAllEnvs());

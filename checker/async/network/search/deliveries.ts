@@ -4,7 +4,7 @@ import type { EnabledStep } from '../../reexecution/enabled-step.ts';
 import type { End, Segment } from '../sockets/tcp.ts';
 import type { Alarm } from './clock.ts';
 import { type Context, preceded } from './context.ts';
-import { type Framing, readsOf } from './framing.ts';
+import type { Framing } from './framing.ts';
 
 /** Delivery takes no time for this many hops in a row. Each further one takes `LATENCY`, so that an endless exchange lets timers fire. */
 const FREE_HOPS = 50;
@@ -99,7 +99,7 @@ export class Deliveries {
   }
 
   #deliver(end: End, framing: Framing): void {
-    const { network, journal, loop } = this.#context;
+    const { network, journal, loop, secretCuts } = this.#context;
     const isMerging = framing === 'merged' || framing === 'shifted';
     const segments = end.inbox.splice(0, isMerging ? writesIn(end) : 1);
     const [{ kind }] = segments as [Segment];
@@ -107,7 +107,7 @@ export class Deliveries {
     journal.noteArrival(end, segments, framing);
     if (!task.isDown) task.host.beginCallback(true);
     if (kind === 'connect') loop.begin(() => task.run(() => network.accept(end, task)));
-    else if (kind === 'data') end.receive(readsOf(segments.map(bytesOf), framing));
+    else if (kind === 'data') end.receive(secretCuts.readsOf(end, segments.map(bytesOf), framing));
     else end.signal(kind);
     if (kind === 'accepted') this.onConnect(end);
   }

@@ -123,14 +123,14 @@ export class Faults {
 
   /** Loses what is on its way to an end. @param isTorn whether half of the first write still arrives */
   #lose(end: End, isTorn = false): void {
-    const { journal } = this.#context;
+    const { journal, secretCuts } = this.#context;
     const [first] = end.inbox;
     // The end has never existed.
     if (first?.kind === 'connect') end.isClosed = true;
-    journal.noteLoss(end.inbox.splice(isTorn ? 1 : 0));
-    if (!isTorn || first === undefined) return;
-    const part = { ...first, bytes: first.bytes.subarray(0, first.bytes.length >> 1) };
-    end.inbox[0] = part;
+    if (!isTorn || first === undefined) return void journal.noteLoss(end.inbox.splice(0));
+    end.inbox.shift();
+    const part = { ...first, bytes: secretCuts.halfOf(end, first.bytes) };
+    journal.noteLoss(end.inbox.splice(0, Infinity, part));
     journal.noteTear(first, part);
   }
 

@@ -1,6 +1,8 @@
 /** Turns the log of an execution into the steps of a protocol, which reports and diagrams show with lanes and arrows. */
 
+import { mapValues } from '../../../language/collections.ts';
 import { joinNames } from '../../../language/values/format.ts';
+import { redactProse, redactServerData } from '../../../language/values/secrets.ts';
 import type { StateJson, Transition } from '../../../search/semantics/transition.ts';
 import type { Execution } from '../../reexecution/execution.ts';
 import type { Story } from '../../reexecution/network-hooks.ts';
@@ -14,9 +16,11 @@ type Step = Story['path']['steps'][number] & Story['messages'][number];
 
 export function storyOf(journal: Journal, { tasks }: Execution, first: StateJson): Story {
   const processes = tasks.map(({ name }) => name);
-  const { initial, lines, heartbeats } = fold(journal, processes, first);
+  const { initial: start, lines, heartbeats } = fold(journal, processes, first);
+  const initial = withoutSecrets(start);
   const writer = new StoryWriter(initial);
-  for (const line of lines) writer.add(line);
+  for (const line of lines)
+    writer.add({ ...line, text: redactProse(line.text), state: withoutSecrets(line.state) });
   const { steps, silentStep } = writer;
   const causes = tasks.flatMap(({ failures }) =>
     [...failures.values()].flatMap(({ error }) => {
@@ -38,6 +42,10 @@ export function storyOf(journal: Journal, { tasks }: Execution, first: StateJson
     remedy: silentStep === undefined ? undefined : silenceRemedy(silentStep),
   };
 }
+
+/** The names of the nodes stay, even if one resembles a piece of a secret. */
+const withoutSecrets = (state: StateJson): StateJson =>
+  mapValues(state, (value) => redactServerData(value));
 
 class StoryWriter {
   readonly steps: Step[] = [];

@@ -3,13 +3,14 @@
 import { ModelError, thrownMessage } from '../../../language/errors.ts';
 import { redactProse } from '../../../language/values/secrets.ts';
 import { truncateLine } from '../../tasks/step-text.ts';
+import { type SecretInWrite, secretsIn } from '../search/secret-cuts.ts';
 import type { NetworkOptions } from '../types.ts';
 
 const HTTP_HEAD = /^(?:([A-Z]+ \S+) HTTP\/1\.[01]|HTTP\/1\.[01] (\d{3})[^\r]*)\r\n/;
 const CONTROL_FRAMES: Readonly<Record<number, string>> = { 8: 'close', 9: 'ping', 10: 'pong' };
 const MAX_LENGTH = 56;
 
-/** Secrets are hidden before a text is shortened, within this many bytes. */
+/** Whether a payload is text is decided by this many bytes. */
 const MAX_EXAMINED = 8192;
 
 /** The description of a response that only completes a WebSocket handshake. */
@@ -20,21 +21,25 @@ export class WireText {
   #mode: 'plain' | 'chunks' | 'frames' = 'plain';
   /** The beginning of a chunk or frame whose rest has not been written. */
   #rest: Buffer = Buffer.alloc(0);
+  readonly #payloads: Buffer[] = [];
 
   constructor(describe: NetworkOptions['describe']) {
     this.#describe = describe;
   }
 
-  /** Call it for each write, in order. */
-  next(write: Buffer): string {
-    const texts: string[] = [];
+  /** Call it for each write, in order. Ask for the text as late as possible, because later writes may complete a secret. */
+  next(write: Buffer): () => string {
+    const parts: Part[] = [];
     this.#rest = Buffer.concat([this.#rest, write]);
     for (let part = this.#part(); part; part = this.#part()) {
       this.#rest = this.#rest.subarray(part.size);
-      if (part.text !== '') texts.push(part.text);
+      parts.push(part);
     }
     const nothing = this.#rest.length > 0 ? 'the start of a message' : 'the end of the body';
-    return truncateLine(redactProse(texts.join(' ')), MAX_LENGTH) || nothing;
+    return () => {
+      const texts = parts.map(({ text }) => (typeof text === 'string' ? text : text()));
+      return truncateLine(redactProse(texts.join(' ')), MAX_LENGTH) || nothing;
+    };
   }
 
   #part(): Part | undefined {
@@ -84,9 +89,15 @@ export class WireText {
     return { size, text: control ? `WebSocket ${control}` : this.#payload(Buffer.from(payload)) };
   }
 
-  #payload(bytes: Buffer): string {
+  #payload(bytes: Buffer): Part['text'] {
+    const all = this.#payloads;
+    const index = all.push(bytes) - 1;
+    const secrets = () => secretsIn(all.slice(0, index), bytes, all.slice(index + 1));
+    // The receiver may show a part of a secret before anyone asks for this text.
+    secrets();
     try {
-      return String(this.#describe?.(Buffer.from(bytes)) ?? plainText(bytes));
+      const text = this.#describe?.(Buffer.from(bytes)) ?? undefined;
+      return text === undefined ? () => plainText(withNames(bytes, secrets())) : String(text);
     } catch (error) {
       throw new ModelError(`network.describe failed: ${thrownMessage(error)}`, { cause: error });
     }
@@ -95,15 +106,24 @@ export class WireText {
 
 interface Part {
   readonly size: number;
-  readonly text: string;
+  readonly text: string | (() => string);
 }
 
-/** Text in quotes. In other bytes, the runs of text stay readable, also so that a secret among them is recognised. */
+/** Replaces each secret by its name, so that its characters do not decide how the bytes are shown. */
+const withNames = (bytes: Buffer, secrets: readonly SecretInWrite[]): Buffer =>
+  secrets.reduceRight((rest, { start, end, name, isPart }) => {
+    const placeholder = Buffer.from(isPart ? `$${name}…` : `$${name}`);
+    return Buffer.concat([rest.subarray(0, start), placeholder, rest.subarray(end)]);
+  }, bytes);
+
+/** Text in quotes. In other bytes, the runs of text stay readable, including the ellipsis after the name of a secret. */
 function plainText(all: Buffer): string {
   const bytes = all.subarray(0, MAX_EXAMINED);
   const text = new TextDecoder().decode(bytes, { stream: bytes.length < all.length });
   if (!/[^\P{C}\r\n\t]|\uFFFD/u.test(text)) return `‹${text.replaceAll(/\r?\n/g, '⏎')}›`;
-  const hex = (run: string) => Buffer.from(run, 'latin1').toString('hex');
-  const runs = bytes.toString('latin1').split(/([ -~]{4,})/);
-  return runs.map((run, index) => (index % 2 ? `‹${run}›` : run && `0x${hex(run)}`)).join('');
+  const runs = bytes.toString('latin1').split(/((?:[ -~]|\xe2\x80\xa6){4,})/);
+  return runs
+    .map((run) => Buffer.from(run, 'latin1'))
+    .map((run, index) => (index % 2 ? `‹${run}›` : run.toString('hex').replace(/^(?=.)/, '0x')))
+    .join('');
 }

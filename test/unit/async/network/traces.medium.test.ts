@@ -163,7 +163,7 @@ describe('the text of writes', () => {
     describe?: (bytes: Uint8Array) => string | undefined,
   ) => {
     const decoder = new WireText(describe);
-    return writes.map((write) => decoder.next(Buffer.from(write, 'latin1')));
+    return writes.map((write) => decoder.next(Buffer.from(write, 'latin1'))());
   };
   const UPGRADE = 'GET /room?at=2 HTTP/1.1\r\nUpgrade: websocket\r\n\r\n';
 
