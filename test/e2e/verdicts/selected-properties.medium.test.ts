@@ -136,14 +136,14 @@ test('a property that is not selected still expects the failure of a task', asyn
     about: 'one task wins',
     properties: [
       invariant('small', ({ store }) => store.count <= 2),
-      invariant('one loses', ({ ann, bob }) => [ann.error, bob.error].filter(Boolean).length < 2),
+      reachable('one loses', ({ ann, bob }) => [ann.at, bob.at].includes('failed')),
     ],
   });
   const live = spec(inEveryOrder({ name: 'race', world: () => ({ store: new Store() }), tasks }), {
     about: 'one task wins',
     properties: [
       atEnd('small', ({ store }) => store.count <= 2),
-      atEnd('both lose', ({ ann, bob }) => [ann.error, bob.error].every(Boolean)),
+      reachable('one loses', ({ ann, bob }) => [ann.at, bob.at].includes('failed')),
     ],
   });
   for (const subject of [copied, live]) {

@@ -183,6 +183,19 @@ describe.each(FORMS)('other failures beside an intended one with %s fakes', (for
     );
   });
 
+  test.each<[string, (ann: Status, shop: Shop) => boolean]>([
+    ['speaks of the end', (ann, shop) => ann.at === 'running' || shop.left === 0],
+    ['speaks of a failure', (ann, shop) => ann.at !== 'failed' || shop.left === 0],
+    ['reads the error', (ann) => ann.error !== 'timeout'],
+  ])('a property that %s excuses no error', async (name, condition) => {
+    const subject = specOf({ ann: buy(), bob: calling('take') });
+    const holds = (state: unknown) => condition(Object(state).ann, Object(state).shop);
+    for (const declare of form === 'live' ? [invariant, atEnd] : [invariant]) {
+      const reading = { ...subject, properties: [declare(name, holds)] };
+      expect(await violatedIn(reading)).toBe(NO_TASK_ERROR);
+    }
+  });
+
   test('an error beside a task that runs forever is a violation', async () => {
     const ann: Task = ({ shop }) => shop.ping().then(() => Promise.reject(new Error('broken')));
     const bob: Task = async ({ shop }) => {

@@ -4,7 +4,7 @@ import { check } from '../../../../checker/commands/library/check.ts';
 import {
   atEnd,
   inEveryOrder,
-  invariant,
+  reachable,
   type Spec,
   serializable,
   spec,
@@ -93,22 +93,18 @@ test.each<[string, (state: { shop: Shop }) => unknown, string[]]>([
   expect(await summaryOf(checked)).toEqual(['holds', ...codes]);
 });
 
-test.each<[string, string, (shop: Shop) => boolean, string]>([
-  ['failed', 'a field', (shop) => shop.orders === 0, 'holds'],
-  ['failed', 'a Map', (shop) => [...shop.receipts].length === 0, 'holds'],
-  ['failed', 'a private field', (shop) => shop instanceof Shop && shop.isClosed(), 'holds'],
-  ['done', 'a field', (shop) => shop.orders === 1, 'violated'],
-])(
-  'an invariant on a %s task that reads %s of a live fake',
-  async (at, about, condition, outcome) => {
-    const model = shopWith(
-      (shop) => shop.close(),
-      async (shop) => assert(await shop.order(), 'closed'),
-    );
-    const checked = spec(model, {
-      about,
-      properties: [invariant(about, ({ bob, shop }) => bob.at !== at || condition(shop))],
-    });
-    expect((await check(checked)).outcome).toBe(outcome);
-  },
-);
+test.each<[string, (shop: Shop) => boolean]>([
+  ['a field', (shop) => shop.orders === 0],
+  ['a Map', (shop) => [...shop.receipts].length === 0],
+  ['a private field', (shop) => shop instanceof Shop && shop.isClosed()],
+])('a witness that expects a failure may read %s of a live fake', async (about, condition) => {
+  const model = shopWith(
+    (shop) => shop.close(),
+    async (shop) => assert(await shop.order(), 'closed'),
+  );
+  const checked = spec(model, {
+    about,
+    properties: [reachable(about, ({ bob, shop }) => bob.at === 'failed' && condition(shop))],
+  });
+  expect((await check(checked)).outcome).toBe('holds');
+});
