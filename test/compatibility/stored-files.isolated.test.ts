@@ -19,19 +19,31 @@ const ADDED_SETTINGS = { lateStart: 0, slowCall: 0 };
 
 interface Search {
   readonly parameters?: Readonly<Record<string, unknown>>;
+  readonly instead?: Readonly<Record<string, unknown>>;
   readonly revisions?: readonly string[];
 }
 
-/** A stored scope, variant or trace as it must be read. In these files, only async code from before 2.0 has `interruptions`. */
+const CURRENT_NAMES: Readonly<Record<string, string>> = {
+  interruptions: 'preemptions',
+  answers: 'maxSteps',
+};
+
+const renamed = (settings: object) =>
+  Object.fromEntries(
+    Object.entries(settings).map(([name, value]) => [CURRENT_NAMES[name] ?? name, value]),
+  );
+
+/** A stored scope, variant or trace as it must be read. In these files, only async code from before 2.0 has `interruptions` beside `pause`. */
 function migrated({ revisions, ...search }: Search): Search {
-  const { interruptions, answers, ...others } = search.parameters ?? {};
-  const parameters =
-    interruptions === undefined
-      ? search.parameters
-      : { ...ADDED_SETTINGS, ...others, preemptions: interruptions, maxSteps: answers };
+  const { parameters = {}, instead } = search;
+  const settings = 'interruptions' in parameters &&
+    'pause' in parameters && {
+      parameters: { ...ADDED_SETTINGS, ...renamed(parameters) },
+      ...(instead && { instead: renamed(instead) }),
+    };
   // Only guided search still has revisions of this kind.
   const live = revisions?.filter((name) => name.startsWith('guided search')) ?? [];
-  return { ...search, ...(parameters && { parameters }), ...(live[0] && { revisions: live }) };
+  return { ...search, ...settings, ...(live[0] && { revisions: live }) };
 }
 
 /** The results of a spec as they must be read. The first format has the figures of its only search beside the properties. */
