@@ -13,6 +13,8 @@ import { explorerPage } from '../../output/explorer/html.ts';
 import type { FindResponse } from '../../output/explorer/page-data.ts';
 import { type ExplorerPath, emptyPath, pathFromText } from '../../output/explorer/path.ts';
 import { pathOfTrace } from '../../output/explorer/path-of-trace.ts';
+import { recordAll, recordPath } from '../../output/explorer/recording.ts';
+import { PathReplayer } from '../../output/explorer/replayed-path.ts';
 import { modulesOf } from '../../output/explorer/report-page.ts';
 import { locateHandlers } from '../../output/explorer/sources.ts';
 import { type CheckError, errorText } from '../../output/report/check-error.ts';
@@ -47,7 +49,7 @@ export async function runExplore(
     const data = { start: emptyPath(request), found: [], sources: { handlers: {}, files: {} } };
     return { specs: [], bundle: await io.bundle([]), data, failures };
   });
-  const { specs, bundle, data, failures } = content;
+  const { specs, bundle, failures } = content;
   for (const skipped of loadErrors)
     if (!failures.map(causeOf).includes(causeOf(skipped)))
       io.err.write(`Skipped: ${escapeInvisibleInLines(skipped.message)}\n`);
@@ -56,6 +58,9 @@ export async function runExplore(
   const error = failures.map(({ message }) => message).join('\n') || undefined;
   // The page may run code that has not run here.
   noteAllVariables();
+  const replayer = new PathReplayer(specs);
+  const recordings = await runInMacrotask(() => recordAll(replayer, [content.data.start]));
+  const data = { ...content.data, recordings };
   const selectionKey = JSON.stringify(selectionOf(request));
   const status = { subject: selectionKey, version: hashOf(explorerPage(bundle, data)), error };
   const page = explorerPage(bundle, { ...data, served: status });
@@ -63,6 +68,8 @@ export async function runExplore(
   const address = await io.serve(async (path, query, closed) => {
     if (path === '/') return page;
     if (path === '/status') return JSON.stringify(status);
+    if (path === '/record')
+      return JSON.stringify((await runInMacrotask(() => recordPath(replayer, query))) ?? null);
     return path === '/find' ? JSON.stringify(await find(pathFromText(query), closed)) : undefined;
   }, request.port);
   if (!request.restarted)

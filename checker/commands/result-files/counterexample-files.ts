@@ -3,6 +3,7 @@
 import { createHash } from 'node:crypto';
 import { ignoringErrors, thrownMessage } from '../../language/errors.ts';
 import type { Spec } from '../../language/spec/spec.ts';
+import { MAX_DRAWN_STEPS } from '../../output/render/diagram.ts';
 import { traceFromJson, traceToJson } from '../../output/render/trace-json.ts';
 import { PAGE_MARK } from '../../output/report/guarantees/spec-page.ts';
 import type { SpecResults } from '../../output/report/spec-results.ts';
@@ -47,9 +48,6 @@ export async function traceToSvg(trace: Trace): Promise<string> {
 /** The diagrams of those traces that are short enough to draw. */
 export const diagramsOf = (traces: readonly Trace[]): Promise<readonly string[]> =>
   Promise.all(traces.filter(({ steps }) => steps.length <= MAX_DRAWN_STEPS).map(traceToSvg));
-
-/** A longer trace gets no diagram. Nobody could read it, and it would take longer to draw than the search took. */
-const MAX_DRAWN_STEPS = 5000;
 
 /** The path under which `--all` expects a trace, without the extension. */
 export const defaultPath = ({ spec, variant, property }: Trace): string =>

@@ -14,9 +14,13 @@ const TITLE_END = ' · Holds</title>';
 
 /**
  * The explorer as one page. Its security policy forbids requests to other machines. Where scripts are blocked, as in some CI artifact
- * viewers, it shows the report as text.
+ * viewers, it shows the headline, the report and the diagrams.
  */
-export const explorerPage = ({ script, style }: Bundle, data: PageData): string => `<!doctype html>
+export const explorerPage = (
+  { script, style }: Bundle,
+  data: PageData,
+  diagrams: readonly string[] = [],
+): string => `<!doctype html>
 <html lang="en">
 <meta charset="utf-8">
 <meta name="viewport" content="width=device-width">
@@ -24,7 +28,7 @@ export const explorerPage = ({ script, style }: Bundle, data: PageData): string 
 <title>${escapeHtml(data.start.spec)}${TITLE_END}
 <link rel="icon" href="data:,">
 <style>${style}</style>
-<main>${data.report === undefined ? '' : reportElement(data.report.text)}</main>
+<main>${data.report === undefined ? '' : reportWithoutScripts(data.report, diagrams)}</main>
 <script type="application/json">${escapeInvisible(JSON.stringify({ ...data, environment: placeholders() })).replaceAll('<', '\\u003c')}</script>
 <script>${redactSource(script).replaceAll('<!--', '\\x3c!--')}</script>
 </html>
@@ -44,7 +48,7 @@ export const textPage = (
 <title>${escapeHtml(title)}${TITLE_END}
 <style>${style}</style>
 ${reportElement(text)}
-${diagrams.map((svg) => `<img alt="" src="data:image/svg+xml,${encodeURIComponent(svg)}">\n`).join('')}</html>
+${imageElements(diagrams)}</html>
 `;
 
 /** Whether the lines of a file are those of one of these pages. It reads no further than the title. */
@@ -53,6 +57,19 @@ export function isHoldsPage(lines: Iterable<string>): boolean {
     if (!/^<(!doctype|html|meta) /.test(line)) return line.endsWith(TITLE_END);
   return false;
 }
+
+const reportWithoutScripts = (
+  { headline, text }: NonNullable<PageData['report']>,
+  diagrams: readonly string[],
+): string =>
+  `<div class="document"><h1 class="message">Report: ${escapeHtml(headline)}</h1>
+${reportElement(text)}
+${imageElements(diagrams)}</div>`;
+
+export const svgAddress = (svg: string): string => `data:image/svg+xml,${encodeURIComponent(svg)}`;
+
+const imageElements = (diagrams: readonly string[]): string =>
+  diagrams.map((svg) => `<img alt="" src="${svgAddress(svg)}">\n`).join('');
 
 const reportElement = (text: string): string =>
   `<pre class="report">${text.split('\n').map(escapeHtml).join('\n')}</pre>`;

@@ -2,6 +2,7 @@
 
 import type { SourceLocation } from '../../language/findings/source-location.ts';
 import type { ExplorerPath } from './path.ts';
+import type { PathRecording } from './recording.ts';
 
 /** The JSON that is embedded in the page, beside the bundled models and specs. */
 export interface PageData {
@@ -9,16 +10,27 @@ export interface PageData {
   readonly start: ExplorerPath;
   /** The counterexamples and witnesses that a search has already found. */
   readonly found: readonly ExplorerPath[];
+  /** What Node.js saw along `start` and along each of `found`. */
+  readonly recordings: readonly PathRecording[];
   /** The report of the check, if the page is one. */
   readonly report?: Readonly<Record<'verdict' | 'headline' | 'text', string>> & {
-    /** Whether the page opens on the text, because no trace explains the verdict. */
-    readonly isOpen: boolean;
+    /** The result of each spec, with the worst first. */
+    readonly specs: readonly SpecResult[];
   };
   readonly sources: HandlerSources;
   /** The `placeholders` for `process.env`, which `explorerPage` adds. */
   readonly environment?: Readonly<Record<string, string | null>>;
-  /** The server's status, if a server responds to `status` with a `Status`, and to `find?PATH` with a `FindResponse`. */
+  /** The server's status, if a server responds to `status` with a `Status`, to `find?PATH` with a `FindResponse`, and to `record?PATH` with a `PathRecording` or null. */
   readonly served?: Status;
+}
+
+/** The verdict on a spec, or on a module that could not be loaded, and what the page shows when the user chooses it. */
+export interface SpecResult {
+  readonly start: ExplorerPath;
+  /** The verdict as reports write it, unless it is HOLDS. */
+  readonly failure: string | undefined;
+  /** Whether the page opens on the text of the report, because no trace explains the verdict. */
+  readonly opensReport: boolean;
 }
 
 /** The locations of handlers, by spec and name, and the contents of their files. */

@@ -1,17 +1,21 @@
 /** Builds the HTML file of `--report`: the explorer, preloaded with the counterexamples and witnesses of a check. */
 
+import { groupBy } from '../../language/collections.ts';
 import { ModelError } from '../../language/errors.ts';
 import { configure } from '../../language/spec/configuration.ts';
 import type { Spec } from '../../language/spec/spec.ts';
 import { redactText } from '../../language/values/secrets.ts';
+import { uniqueBy } from '../../language/values/sort-by-key.ts';
 import { warningsOf } from '../../search/engine/diagnostic.ts';
 import { runInMacrotask } from '../../search/limits/macrotask.ts';
 import { type CheckReport, failureToShow } from '../report/outcome.ts';
 import { headlineRemarks, VERDICT_LABELS, verdictOf, warningCountText } from '../report/verdict.ts';
-import { pluralise } from '../text/numbers.ts';
 import { type Bundle, explorerPage, textPage } from './html.ts';
+import type { PageData, SpecResult } from './page-data.ts';
 import { type ExplorerPath, emptyPath } from './path.ts';
 import { pathOfTrace } from './path-of-trace.ts';
+import { recordAll } from './recording.ts';
+import { PathReplayer } from './replayed-path.ts';
 import { locateHandlers, type ReadFile } from './sources.ts';
 
 /** A finished check. */
@@ -23,8 +27,8 @@ interface CheckedSpec {
 /** The results of one command. */
 interface WholeCheck {
   readonly checks: readonly CheckedSpec[];
-  /** The number of specs and modules that have no verdict. */
-  readonly uncheckedCount: number;
+  /** The names of the specs and modules that have no verdict. */
+  readonly unchecked: readonly string[];
   /** Draws its traces as SVG. */
   diagrams(): Promise<readonly string[]>;
 }
@@ -32,70 +36,104 @@ interface WholeCheck {
 /**
  * The page opens on the spec that decides the verdict: on its counterexample, or else on its `normalRun`. If the models cannot run in a
  * browser, it has only the text and the diagrams.
- * @param text the report, as the terminal shows it
+ * @param text the report, as the terminal shows it, with its checks in the order of `bySeverity`
  */
 export async function reportPage(
-  { checks, uncheckedCount, diagrams }: WholeCheck,
+  whole: WholeCheck,
   text: string,
   bundle: (modules: readonly string[]) => Promise<Bundle>,
   read: ReadFile,
 ): Promise<string> {
-  const staticPage = async (title: string, ...paragraphs: readonly string[]) =>
-    textPage((await bundle([])).style, title, paragraphs.join('\n\n'), await diagrams());
-  const [worst] = checks.toSorted(bySeverity);
-  if (worst === undefined) return staticPage(NOT_CHECKED, text);
-  const { spec, report } = worst;
-  const specs = [...new Set(checks.map((check) => check.spec))];
-  const { verdict, headline } = overallVerdict(worst, specs.length > 1, uncheckedCount);
+  const outcomes = outcomesOf(whole);
+  const [headline, diagrams] = [headlineOf(outcomes), await whole.diagrams()];
+  const staticPage = async (title: string, ...notes: readonly string[]) => {
+    const paragraphs = [`Report: ${headline}`, ...notes, text];
+    return textPage((await bundle([])).style, title, paragraphs.join('\n\n'), diagrams);
+  };
+  const first = outcomes.findIndex(({ check }) => check !== undefined);
+  if (first < 0) return staticPage(LABELS['not checked']);
+  const specs = [...new Set(whole.checks.map((check) => check.spec))];
   try {
     const live = specs.find(({ model }) => model.isLive);
     if (live)
       throw new ModelError(`The code of ${live.name} is re-executed, and stores no states.`);
-    const found = await runInMacrotask(() => checks.flatMap(pathsOf));
-    const pathTo = (property: string | undefined) =>
-      found.find((path) => path.spec === spec.name && path.shows === property);
-    const counterexample = pathTo(failureToShow(report)?.name);
-    const initial = emptyPath({ ...report.result, scope: undefined });
-    return explorerPage(await bundle(modulesOf(specs)), {
-      start: counterexample ?? pathTo(spec.normalRun) ?? initial,
+    const script = await bundle(modulesOf(specs));
+    const found = await runInMacrotask(() => whole.checks.flatMap(pathsOf));
+    const results = outcomes.map((outcome) => specResultOf(outcome, found));
+    const paths = [...found, ...results.map(({ start }) => start)];
+    const data: PageData = {
+      start: results[first]!.start,
       found,
+      recordings: await runInMacrotask(() => recordAll(new PathReplayer(specs), paths)),
       sources: await runInMacrotask(() => locateHandlers(specs, read)),
-      report: { verdict, headline, text, isOpen: verdict !== 'holds' && !counterexample },
-    });
+      report: { verdict: outcomes[0]!.verdict, headline, text, specs: results },
+    };
+    return explorerPage(script, data, diagrams);
   } catch (error) {
     if (!(error instanceof ModelError)) throw error;
     const reason = `This page has no explorer. ${redactText(error.message)}`;
-    return staticPage(spec.name, `Report: ${headline}`, reason, text);
+    return staticPage(outcomes[first]!.name, reason);
   }
 }
 
-const NOT_CHECKED = 'NOT CHECKED';
+const LABELS = { ...VERDICT_LABELS, 'not checked': 'NOT CHECKED' } as const;
 
-const VERDICTS_WORST_FIRST = ['violated', 'untested', 'inconclusive', 'holds'];
+/** As for the exit code, only a violation counts for more than a spec that could not be checked. */
+const VERDICTS_WORST_FIRST = ['violated', 'not checked', 'untested', 'inconclusive', 'holds'];
 
 /** Orders checks by their verdicts, and then by their numbers of warnings. */
-function bySeverity({ report: a }: CheckedSpec, { report: b }: CheckedSpec): number {
+export function bySeverity({ report: a }: CheckedSpec, { report: b }: CheckedSpec): number {
   const rank = (report: CheckReport) => VERDICTS_WORST_FIRST.indexOf(verdictOf(report));
   return rank(a) - rank(b) || warningsOf(b.result).length - warningsOf(a.result).length;
 }
 
-/** As for the exit code, only a violation counts for more than a spec that could not be checked. */
-function overallVerdict(
-  { spec, report }: CheckedSpec,
-  isOneOfSeveral: boolean,
-  uncheckedCount: number,
-) {
-  const verdict = verdictOf(report);
-  const unchecked = uncheckedCount === 0 ? [] : [`${uncheckedCount} not checked`];
-  if (uncheckedCount > 0 && verdict !== 'violated')
-    return {
-      verdict: 'not checked',
-      headline: `${NOT_CHECKED}, ${pluralise(uncheckedCount, 'spec')} without a verdict`,
-    };
-  const remarks = [...warningCountText(report), ...headlineRemarks(report)];
-  const isNamed = isOneOfSeveral && (verdict !== 'holds' || remarks.length > 0);
-  const headline = [VERDICT_LABELS[verdict], ...remarks, ...unchecked].join(', ');
-  return { verdict, headline: isNamed ? `${headline} (${spec.name})` : headline };
+/** The verdict on a spec or a module, and the check that gave it. */
+interface Outcome {
+  readonly name: string;
+  readonly verdict: keyof typeof LABELS;
+  readonly check?: CheckedSpec;
+}
+
+/** One outcome for each spec, with the worst first. With `--for`, a spec may have two checks. */
+function outcomesOf({ checks, unchecked }: WholeCheck): readonly Outcome[] {
+  const all: readonly Outcome[] = [
+    ...checks
+      .toSorted(bySeverity)
+      .map((check) => ({ name: check.spec.name, verdict: verdictOf(check.report), check })),
+    ...unchecked.map((name) => ({ name, verdict: 'not checked' as const })),
+  ];
+  const rank = ({ verdict }: Outcome) => VERDICTS_WORST_FIRST.indexOf(verdict);
+  return uniqueBy(all, ({ name }) => name).toSorted((a, b) => rank(a) - rank(b));
+}
+
+/** Names every spec that does not hold: `VIOLATED (lock, queue); NOT CHECKED (cache)`. If all hold, it names those with remarks. */
+function headlineOf(outcomes: readonly Outcome[]): string {
+  const remarksOf = ({ check }: Outcome) =>
+    check ? [...warningCountText(check.report), ...headlineRemarks(check.report)] : [];
+  const textOf = (outcome: Outcome) => [LABELS[outcome.verdict], ...remarksOf(outcome)].join(', ');
+  if (outcomes.length === 1) return textOf(outcomes[0]!);
+  const failed = outcomes.filter(({ verdict }) => verdict !== 'holds');
+  const named = failed.length > 0 ? failed : outcomes.filter((one) => remarksOf(one).length > 0);
+  const groups = [...groupBy(named, textOf)].map(
+    ([text, group]) => `${text} (${group.map(({ name }) => name).join(', ')})`,
+  );
+  return groups.join('; ') || LABELS.holds;
+}
+
+function specResultOf(
+  { name, verdict, check }: Outcome,
+  found: readonly ExplorerPath[],
+): SpecResult {
+  const pathTo = (property: string | undefined) =>
+    found.find((path) => path.spec === name && path.shows === property);
+  const counterexample = check && pathTo(failureToShow(check.report)?.name);
+  const initial = emptyPath({ ...check?.report.result, spec: name, scope: undefined });
+  const failure = verdict === 'holds' ? undefined : LABELS[verdict];
+  return {
+    start: counterexample ?? pathTo(check?.spec.normalRun) ?? initial,
+    failure,
+    opensReport: failure !== undefined && counterexample === undefined,
+  };
 }
 
 /** The files that export some specs. */

@@ -68,3 +68,6 @@ export interface Diagram {
   readonly boxes: readonly Box[];
   readonly lines: readonly Polyline[];
 }
+
+/** A longer trace gets no diagram. Nobody could read it, and it would take longer to draw than the search took. */
+export const MAX_DRAWN_STEPS = 5000;

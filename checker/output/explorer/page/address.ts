@@ -18,7 +18,7 @@ const UNNAMED =
 
 /**
  * Returns the path of the link in the current model, a `notice` if it may differ from the original, and the setter. An edit of the model
- * leaves the link as it is, so undoing the edit brings lost steps back.
+ * leaves the link as it is, so undoing the edit brings lost steps back. `original` is the path with those steps.
  */
 export function usePathInUrl(replayer: PathReplayer, start: ExplorerPath) {
   const [address, setAddress] = useState(location.hash);
@@ -48,7 +48,8 @@ export function usePathInUrl(replayer: PathReplayer, start: ExplorerPath) {
     else location.hash = linkTo(replayer, next);
     setAddress(location.hash);
   };
-  return { path, notice: resolved.problem, setPath };
+  const original = path.choices.length < link.path.choices.length ? link.path : path;
+  return { path, original, notice: resolved.problem, setPath };
 }
 
 /** An invalid model may throw here and in `linkTo`. The page must still open, and then shows the error itself. */

@@ -14,17 +14,20 @@ import { blockedToText } from '../../render/blocked-text.ts';
 import { describeVariant, numberingNote, verdictLine } from '../../render/heading.ts';
 import { frameHeading } from '../../render/storyboard-frames.ts';
 import type { PageData } from '../page-data.ts';
-import { type ExplorerPath, stepTo } from '../path.ts';
+import { type ExplorerPath, emptyPath, stepTo } from '../path.ts';
+import { pathKey } from '../recording.ts';
 import type { PathReplayer, ReplayedPath } from '../replayed-path.ts';
 import { describeLostVerdict, traceOfPath } from '../trace-of-path.ts';
 import { usePathInUrl } from './address.ts';
 import { Chart } from './chart.tsx';
 import { Choices } from './choices.tsx';
+import { useComparison } from './comparison.ts';
 import { useKeys } from './keyboard.ts';
 import { useLiveReload, WAITING } from './live-reload.ts';
 import { ModelChoice } from './model-choice.tsx';
 import type { Navigation, PaneProps } from './pane-props.ts';
 import { Properties } from './properties.tsx';
+import { RecordedTrace } from './recorded-trace.tsx';
 import { SaveTrace } from './save-trace.tsx';
 import { useSearch } from './search.ts';
 import { session } from './session.ts';
@@ -39,8 +42,9 @@ interface Props {
 }
 
 export function Explorer({ replayer, specs, data }: Props): JSX.Element {
-  const { path, notice, setPath } = usePathInUrl(replayer, data.start);
-  const [isReportOpen, setReportOpen] = useState(data.report?.isOpen && location.hash === '');
+  const { path, original, notice, setPath } = usePathInUrl(replayer, data.start);
+  const results = data.report?.specs ?? [];
+  const [isReportOpen, setReportOpen] = useState(results[0]?.opensReport && location.hash === '');
   // The page must survive an exception in the model, so that it can reload when the user fixes it.
   const [error, retry] = useErrorBoundary();
   const navigate = (next: ExplorerPath) => {
@@ -48,14 +52,28 @@ export function Explorer({ replayer, specs, data }: Props): JSX.Element {
     retry();
     setPath(next);
   };
+  const openSpec = (spec: string) => {
+    const chosen = results.find(({ start }) => start.spec === spec);
+    navigate(chosen?.start ?? emptyPath({ spec }));
+    setReportOpen(chosen?.opensReport);
+  };
   const reloadStatus = useLiveReload(data.served);
-  const result = error ? thrownMessage(error) : replayer.replay(path);
+  const { mismatch, isPending } = useComparison(replayer, data, path, original);
+  const isOutdated = reloadStatus !== undefined && reloadStatus !== WAITING;
+  const isTrusted = mismatch === undefined && !isPending;
+  const run = () => (error ? thrownMessage(error) : replayer.replay(path));
+  const result = isTrusted ? run() : undefined;
   const replayed = typeof result === 'string' ? undefined : result;
+  const content = mismatch ? (
+    <RecordedTrace {...mismatch} path={path} navigate={navigate} data={data} />
+  ) : (
+    <BrowserRun result={result} notice={notice} path={path} navigate={navigate} data={data} />
+  );
   return (
     <>
       <header>
         <h1>{path.spec}</h1>
-        <ModelChoice path={path} navigate={navigate} specs={specs} replayed={replayed} />
+        <ModelChoice {...{ path, navigate, specs, results, openSpec, replayed }} />
         {data.report && (
           <button
             type="button"
@@ -65,21 +83,34 @@ export function Explorer({ replayer, specs, data }: Props): JSX.Element {
             Report: {data.report.headline}
           </button>
         )}
-        <Steps path={path} navigate={navigate} />
-        {replayed && <SaveTrace replayed={replayed} path={path} />}
+        {isTrusted && <Steps path={path} navigate={navigate} />}
+        {replayed && !isOutdated && <SaveTrace replayed={replayed} path={path} />}
       </header>
       {isReportOpen && <pre class="report">{data.report?.text}</pre>}
-      {reloadStatus && (
-        <p class={reloadStatus === WAITING ? 'message' : 'message violated'}>{reloadStatus}</p>
-      )}
-      {notice && <p class="message changed">{notice}</p>}
-      {typeof result === 'string' && !reloadStatus && <p class="message violated">{result}</p>}
-      {replayed && !isReportOpen && (
-        <Panes {...replayed} path={path} navigate={navigate} data={data} />
-      )}
+      {reloadStatus && <p class={isOutdated ? 'message violated' : 'message'}>{reloadStatus}</p>}
+      {!isReportOpen && !isOutdated && content}
     </>
   );
 }
+
+interface RunProps extends Navigation {
+  /** The replayed path or an error message; undefined until the path is compared with the run in Node.js. */
+  readonly result: ReplayedPath | string | undefined;
+  readonly notice: string | undefined;
+  readonly data: PageData;
+}
+
+const BrowserRun = ({ result, notice, ...props }: RunProps): JSX.Element | null =>
+  result === undefined ? null : (
+    <>
+      {notice && <p class="message changed">{notice}</p>}
+      {typeof result === 'string' ? (
+        <p class="message violated">{result}</p>
+      ) : (
+        <Panes {...result} {...props} />
+      )}
+    </>
+  );
 
 type PanesProps = Navigation & ReplayedPath & { data: PageData };
 
@@ -151,12 +182,17 @@ function Pane({ title, Content, paneProps }: FrameProps): JSX.Element {
   );
 }
 
+const BROWSER_ONLY =
+  'Only the browser has run these steps. To confirm them, save the trace and pass it to replay.';
+
 /** The property that the whole trace violates or reaches. It turns grey while the user steps back, and stays, so that the chart does not move. */
-function Verdict({ trace, path }: PaneProps): JSX.Element {
+function Verdict({ trace, path, data }: PaneProps): JSX.Element {
   const { property, steps } = trace;
   const kind = property.shows === 'witness' ? 'reached' : 'violated';
   const text = [reasonSummary(property.reason), describeEnding(trace) ?? []].flat().join('; ');
   const notes = [describeVariant(trace), describeFairness(trace) ?? [], numberingNote(trace) ?? []];
+  if (!data.served && !data.recordings.some(({ key }) => key === pathKey(path)))
+    notes.push(BROWSER_ONLY);
   return (
     <p class={`message verdict ${path.taken < steps.length ? '' : kind}`}>
       <b>{verdictLine(trace)}</b> <span>{text}</span>

@@ -3,7 +3,8 @@
 import { useEffect, useState } from 'preact/hooks';
 import type { Status } from '../page-data.ts';
 
-export const WAITING = 'Waiting for the explorer, which is reloading the model or has stopped.';
+export const WAITING =
+  'Waiting for the explorer, which is reloading the model or has stopped. This page shows the last version that was loaded.';
 
 /**
  * Reloads the page when the server, identified by its arguments (`subject`), has a new version of the model. Returns why the page may be
@@ -15,7 +16,8 @@ export function useLiveReload(server: Status | undefined): string | undefined {
     const poll = async ({ subject, version }: Status) => {
       const response = fetch('status').then((reply): Promise<Status> => reply.json());
       const status = await response.catch(() => undefined);
-      if (status?.subject !== subject) setProblem(WAITING);
+      // A load error stays until a version has loaded, so that an outdated verdict does not come back in between.
+      if (status?.subject !== subject) setProblem((previous) => previous ?? WAITING);
       else if (status.error !== undefined || status.version === version) setProblem(status.error);
       else return location.reload();
       setTimeout(poll, 500, server);

@@ -35,12 +35,16 @@ Object.assign(globalThis, {
   }),
 });
 
-/** A module that throws while it loads, as one that uses `Buffer` does, never reaches `open`. The text of a report then stays. */
+/**
+ * A module that throws while it loads, as one that uses `Buffer` does, never reaches `open`. A report then stays as it is without scripts,
+ * and a served page shows the traces of its server.
+ */
 function showLoadFailure({ message }: ErrorEvent): void {
+  if (data.served) open({});
   const notice = document.createElement('p');
   notice.className = 'message violated';
   notice.textContent = `This page has no explorer. The model cannot run in a browser: ${message}`;
-  document.body.prepend(notice);
+  document.querySelector('main header, main h1')?.after(notice);
 }
 addEventListener('error', showLoadFailure);
 

@@ -3,6 +3,8 @@
 import { useLayoutEffect, useState } from 'preact/hooks';
 import type { FindResponse, PageData } from '../page-data.ts';
 import { type ExplorerPath, emptyPath, pathToText } from '../path.ts';
+import { pathKey } from '../recording.ts';
+import { fetchRecording } from './comparison.ts';
 import type { Navigation } from './pane-props.ts';
 
 /** Returns the `status` of the search too. A search is cancelled as soon as the user moves on, or starts another. */
@@ -40,7 +42,10 @@ export function useSearch({ found, served }: PageData, { path, navigate }: Navig
 async function requestTrace(path: ExplorerPath, signal: AbortSignal): Promise<FindResponse> {
   try {
     const response = await fetch(`find?${pathToText(path)}`, { signal });
-    return await response.json();
+    const result: FindResponse = await response.json();
+    // The page must not show the browser's run of the trace before it has compared it.
+    if ('found' in result) await fetchRecording(pathKey(result.found));
+    return result;
   } catch {
     return { none: 'The search has ended without a result, because the explorer has stopped.' };
   }

@@ -183,7 +183,7 @@ test('a file with an invalid and a violated spec: all are reported, and each is 
 test('--report shows what could not be checked', async () => {
   const files = new Map([['specs/all.ts', '']]);
   const all = await run('check specs/all.ts --report a.html'.split(' '), modules, { files });
-  expect(all.files.get('a.html')).toContain('VIOLATED, 2 not checked');
+  expect(all.files.get('a.html')).toMatch(/Report: VIOLATED \(.+\); NOT CHECKED \([^,]+, [^,]+\)/);
   const one = await checked('clock --report a.html');
   expect(one.files.get('a.html')).toContain('NOT CHECKED  clock');
 });

@@ -70,11 +70,15 @@ export async function edgesOf(
 }
 
 /** Starts the explorer as a user does. */
-export async function served(args: readonly string[], cwd = process.cwd()) {
+export async function served(
+  args: readonly string[],
+  cwd = process.cwd(),
+  env: Readonly<Record<string, string>> = {},
+) {
   const child = spawn(
     process.execPath,
     [resolve('checker/commands/cli/holds.mjs'), 'explore', ...args],
-    { cwd, stdio: ['ignore', 'pipe', 'pipe'] },
+    { cwd, env: { ...process.env, ...env }, stdio: ['ignore', 'pipe', 'pipe'] },
   );
   let errors = '';
   child.stderr?.on('data', (data) => {

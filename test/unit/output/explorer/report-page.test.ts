@@ -24,6 +24,7 @@ const below = (name: string, end: number, limit: number, wanted = 1): Spec =>
 const SPECS = {
   holds: below('holds', 2, 3),
   violated: below('violated', 2, 2),
+  worse: below('worse', 2, 1),
   untested: below('untested', 2, 3, 7),
   inconclusive: below('inconclusive', Infinity, Infinity),
   broken: spec(system({ name: 'broken', define: () => JSON.parse('{') }), {
@@ -42,15 +43,26 @@ test.each([
   ['holds', 'holds', /^HOLDS/, false],
   ['holds violated', 'violated', /^VIOLATED \(violated\)$/, false],
   ['holds inconclusive', 'inconclusive', /^INCONCLUSIVE.* \(inconclusive\)$/, true],
-  ['inconclusive untested holds', 'untested', /^UNTESTED.* \(untested\)$/, true],
-  ['holds broken', 'holds', /^NOT CHECKED, 1 spec without a verdict$/, true],
-  ['untested broken violated', 'violated', /^VIOLATED, 1 not checked \(violated\)$/, false],
+  [
+    'inconclusive untested holds',
+    'untested',
+    /^UNTESTED.* \(untested\); INCONCLUSIVE.* \(inconclusive\)$/,
+    true,
+  ],
+  ['holds broken', 'holds', /^NOT CHECKED \(broken\)$/, true],
+  ['violated holds worse', 'violated', /^VIOLATED \(violated, worse\)$/, false],
+  [
+    'untested broken violated',
+    'violated',
+    /^VIOLATED \(violated\); NOT CHECKED \(broken\); UNTESTED.* \(untested\)$/,
+    false,
+  ],
 ])('the report of "%s" opens on the spec %s', async (line, first, headline, isOpen) => {
   const [, data = ''] = /json">(.*)<\/script>/.exec(await reportOf(line)) ?? [];
-  expect(JSON.parse(data)).toMatchObject({
-    start: { spec: first },
-    report: { headline: expect.stringMatching(headline), isOpen },
-  });
+  const { start, report } = JSON.parse(data);
+  expect(start.spec).toBe(first);
+  expect(report.headline).toMatch(headline);
+  expect(report.specs[0].opensReport).toBe(isOpen);
 });
 
 test('an old report does not survive a command that ends without a verdict', async () => {

@@ -4,6 +4,7 @@ import { mkdtempSync, readdirSync, readFileSync, writeFileSync } from 'node:fs';
 import { join, resolve } from 'node:path';
 import type { Browser, Page } from 'playwright-core';
 import { afterAll, afterEach, beforeAll, expect, test, vi } from 'vitest';
+import { freePort } from '../../../support/servers.ts';
 import { folder, started } from '../../commands/cli/started.ts';
 import { chromiumPath, isAt, isVisible, launched, served } from './browser.ts';
 
@@ -60,9 +61,11 @@ beforeAll(async () => {
   for (const file of files) save(file);
   const exports = files.map((file) => `export * from './${file}';`);
   writeFileSync(join(here, 'all.ts'), exports.join('\n'));
+  // Another test may take the default port while the explorer restarts.
+  const port = String(await freePort());
   [browser, server] = await Promise.all([
     launched(),
-    served(['all.ts', '--max-seconds', '600'], here),
+    served(['all.ts', '--max-seconds', '600', '--port', port], here),
   ]);
   page = await browser.newPage({ viewport: { width: 1366, height: 650 } });
   page.setDefaultTimeout(60_000);
@@ -228,10 +231,13 @@ inBrowser('after an edit, Back and an old link lead to the original steps', asyn
   await other.close();
 });
 
-inBrowser('a syntax error is shown once', async () => {
-  await open('counter');
+inBrowser('a syntax error is shown once, and without the earlier verdict', async () => {
+  await open('bounded');
+  await click('n is not 2');
+  await sees('Violated one step beyond');
   save('counter.ts', 'const many', 'const const many');
   await sees('could not be loaded');
+  expect(await texts('.verdict, .properties')).toEqual([]);
   await page.reload();
   await sees('could not be loaded');
   expect((await texts('main')).join().match(/Expected identifier/g)).toHaveLength(1);
@@ -242,7 +248,9 @@ inBrowser(
   'a report has the verdict of the whole check, and a click stays within a spec',
   async () => {
     await openReport('elections.ts');
-    expect(await texts('[data-verdict=violated]')).toEqual(['Report: VIOLATED (memory-vote)']);
+    expect(await texts('[data-verdict=violated]')).toEqual([
+      'Report: VIOLATED (memory-vote, bad-property)',
+    ]);
     await sees('Violated: at most one leader');
     await click('a leader is elected');
     await sees('Reached: a leader is elected');
@@ -250,9 +258,8 @@ inBrowser(
     await page.getByRole('combobox', { name: 'spec' }).selectOption('disk-vote');
     await isAt(page, 'step 0 of 0');
     expect(await texts('.properties button')).toEqual(['a leader is elected']);
-    // No property in the list has this name.
     await page.getByRole('combobox', { name: 'spec' }).selectOption('bad-property');
-    await page.getByRole('button', { name: 'no function throws an exception' }).click();
+    await sees('Violated: no function throws an exception');
     await isAt(page, 'step 3 of 3');
   },
 );
