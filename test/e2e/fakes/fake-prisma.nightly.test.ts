@@ -125,7 +125,8 @@ test.skipIf(missingPrisma)('a date compares as on the server, even as ISO text',
   const dates = [...NOON, ...NOON.map((text) => new Date(text))];
   const invalid = [0, new Date(Number.NaN), '2030-01-01'];
   for (const written of dates) {
-    await expectSameCounts('at', written, dates);
+    // Text can be written only to a column whose type is known.
+    if (written instanceof Date) await expectSameCounts('at', written, dates);
     await expectSameCounts('at', written, [...dates, ...invalid], new Date(0));
   }
 });

@@ -135,9 +135,33 @@ test.each([
   );
 });
 
+type Lease = { id: number; end: Date | string | null };
+
+const ISO = new Date(1000).toISOString();
+
+test('an ISO date is rejected if nothing shows the type of its column', async () => {
+  const leases = new FakeTable<Lease>({ rows: [{ id: 1, end: null }], defaults: { end: null } });
+  const message = 'whether the column end is a DateTime or a String';
+  await expect(leases.create({ data: { end: ISO } })).rejects.toThrow(message);
+  await expect(leases.updateMany({ data: { end: ISO } })).rejects.toThrow(message);
+  expect(leases.rows).toEqual([{ id: 1, end: null }]);
+});
+
+test.each([
+  [new Date(0), 'object'],
+  ['', 'string'],
+])('%j in the defaults, or in a row that is gone, shows the type', async (end, type) => {
+  const renew = async (leases: FakeTable<Lease>) => {
+    await leases.deleteMany();
+    return typeof (await leases.create({ data: { end: ISO } })).end;
+  };
+  for (const options of [{ defaults: { end } }, { rows: [{ id: 1, end }] }])
+    expect(await outcomesOf(new FakeTable<Lease>(options), [renew])).toEqual([type]);
+});
+
 test('a lease whose end was written as ISO text expires, and collides with the same Date', async () => {
-  const leases = new FakeTable<{ id: number; end: Date | string }>({ unique: ['end'] });
-  await leases.create({ data: { end: new Date(1000).toISOString() } });
+  const leases = new FakeTable<Lease>({ unique: ['end'], defaults: { end: new Date(0) } });
+  await leases.create({ data: { end: ISO } });
   await expect(leases.create({ data: { end: new Date(1000) } })).rejects.toThrow('Unique');
   expect(await leases.deleteMany({ where: { end: { lt: new Date(1000) } } })).toEqual({ count: 0 });
   expect(await leases.deleteMany({ where: { end: { lt: new Date(1001) } } })).toEqual({ count: 1 });

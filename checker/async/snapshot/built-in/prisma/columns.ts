@@ -1,6 +1,7 @@
 /** Compiles the `data` and `select` arguments of Prisma statements to functions on rows, for `FakeTable`. */
 
 import { fromKeys } from '../../../../language/collections.ts';
+import { ModelError } from '../../../../language/errors.ts';
 import { invalidArgs, unsupported } from './errors.ts';
 import { rejectInvalidDate, rejectSentinel } from './filter.ts';
 import {
@@ -11,7 +12,9 @@ import {
   definedEntries,
   isDecimal,
   isFraction,
+  isIsoDate,
   isLiteral,
+  setHidden,
   toJsonb,
 } from './values.ts';
 
@@ -37,28 +40,62 @@ const OPERATIONS = [
   ...['update', 'updateMany', 'upsert', 'delete', 'deleteMany'],
 ];
 
+/** The rows and defaults of a table, from which the types of its columns are inferred. */
+interface Samples {
+  readonly rows: readonly object[];
+  readonly defaults?: object;
+}
+
+/** The hidden field of a table with the types that its initial rows show. */
+const INITIAL_TYPES = '$types';
+
+/** Remembers which columns have dates or strings, because the initial rows may be deleted or set to NULL. */
+export function noteColumnTypes(table: Samples): void {
+  const types = table.rows.flatMap(Object.entries).flatMap(([column, value]) => {
+    if (value instanceof Date) return [[column, 'DateTime']];
+    return typeof value === 'string' ? [[column, 'String']] : [];
+  });
+  if (types.length > 0) setHidden(table, INITIAL_TYPES, Object.fromEntries(types));
+}
+
+/** A value that shows the type of a column, or undefined if the table has never had one. */
+function sampleOf(table: Samples, column: string): unknown {
+  const values = table.rows.map((row) => columnOf(row, column));
+  const byDefault = columnOf(table.defaults ?? {}, column);
+  const type = columnOf(Object(Reflect.get(table, INITIAL_TYPES)), column);
+  const typed = [...values, byDefault].find(convertsText);
+  if (typed !== undefined) return typed;
+  if (type === 'DateTime') return new Date(0);
+  const isString = type === 'String' || typeof byDefault === 'string';
+  return values.find((value) => value !== null) ?? (isString ? '' : undefined);
+}
+
 /**
  * Compiles the `data` of a statement to a function that returns a changed copy of a row.
- * @param table its rows and defaults, from which the types of the columns are inferred
- * @throws ModelError if the data has an operation that is not supported
+ * @throws ModelError if the data has an operation that is not supported, or an ISO date for a column of unknown type
  */
 export function compileUpdate(
   data: unknown,
-  { rows, defaults = {} }: { readonly rows: readonly object[]; readonly defaults?: object },
+  table: Samples,
   isInsert = false,
 ): <Row extends object>(row: Row) => Row {
   if (!isLiteral(data)) throw invalidArgs('Argument `data` is missing.');
   const changes = definedEntries(data).map(([column, change]) => {
-    const values = rows.map((row) => columnOf(row, column));
-    const sample =
-      [...values, columnOf(defaults, column)].find(convertsText) ??
-      values.find((value) => value !== null);
+    const sample = sampleOf(table, column);
+    if (sample === undefined && isIsoDate(change)) rejectUntypedDate(column, change);
     return [column, compileColumnUpdate(column, change, sample, isInsert)] as const;
   });
   return (row) => ({
     ...row,
     ...Object.fromEntries(changes.map(([column, next]) => [column, next(columnOf(row, column))])),
   });
+}
+
+/** Prisma would return a `Date` from a DateTime column, and the text from a String column. The code can tell them apart. */
+function rejectUntypedDate(column: string, text: unknown): never {
+  throw new ModelError(
+    `FakeTable cannot write '${text}', because it does not know whether the column ${column} is a DateTime or a String. Put a Date or a string into that column of the table's rows or defaults, as in new FakeTable({ defaults: { ${column}: new Date(0) } }).`,
+  );
 }
 
 function compileColumnUpdate(

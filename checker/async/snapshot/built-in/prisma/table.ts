@@ -9,7 +9,13 @@ import {
   validateArguments,
 } from '../../../../language/validators.ts';
 import { setDriver } from '../../../tasks/driver.ts';
-import { compileSelect, compileUpdate, type RowUpdate, type Select } from './columns.ts';
+import {
+  compileSelect,
+  compileUpdate,
+  noteColumnTypes,
+  type RowUpdate,
+  type Select,
+} from './columns.ts';
 import { imitatePrismaErrors, invalidArgs, notFound, unsupported } from './errors.ts';
 import { compileFilter, requireUnique, type Where } from './filter.ts';
 import { observers, scan, uniqueKeysOf, write } from './heap.ts';
@@ -37,6 +43,7 @@ export class FakeTable<Row extends object> {
     validateArguments('FakeTable', { options: OPTIONS }, { options });
     imitatePrismaErrors();
     Object.assign(this, options);
+    noteColumnTypes(this);
     this.lastId = this.rows.reduce(
       (last, row) => Math.max(last, Number(columnOf(row, 'id')) || 0),
       0,
