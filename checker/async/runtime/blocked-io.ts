@@ -4,6 +4,7 @@
  */
 
 import { type Patch, type Patches, replaceIn, wrapMethod } from './patch.ts';
+import { watchFiles } from './real-files.ts';
 import { blockedMessage } from './real-operations.ts';
 import { noteRealOperation, rejectUse, runAsChecker } from './runtime.ts';
 import { builtIn } from './shared.ts';
@@ -15,6 +16,7 @@ export function blockIo(): void {
   const files = builtIn('node:fs');
   replaceUnlessLive(files, { ...blockModule(files, 'fs'), writeSync });
   replaceUnlessLive(files.promises, blockModule(files.promises, 'fs.promises'));
+  watchFiles();
   // A client may have connected before the search.
   const network = blockedFunction('the network');
   replaceUnlessLive(builtIn('node:net').Socket.prototype, {
@@ -33,7 +35,7 @@ export function blockIo(): void {
 const REPLACE_FETCH =
   'Add a fake with a method fetch to the world, as in world: { net }, and write replaces: { net: globalThis }.';
 
-/** Re-executed code (`runtime.live`) keeps the original functions. Its sockets are intercepted, and its file operations are awaited. */
+/** Re-executed code (`runtime.live`) keeps the original functions. Its sockets are intercepted, and its file operations are watched and awaited. */
 function replaceUnlessLive(object: object, replacements: Patches): void {
   for (const [name, replacement] of Object.entries(replacements))
     wrapMethod(object, name, (runtime, { args, original }) =>

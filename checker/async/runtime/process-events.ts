@@ -93,6 +93,13 @@ function exit(runtime: Runtime): never {
   throw handled.error;
 }
 
+/** The id of a simulated process is invented, so it may be that of an unrelated program. */
+const kill = (): never =>
+  rejectUse(
+    'process.kill',
+    "To run the task's own listeners, call process.emit('SIGTERM'). To let a task die, use the fault crash.",
+  );
+
 const LISTENER_METHODS = [
   ...['on', 'once', 'addListener', 'prependListener', 'prependOnceListener'],
   ...['off', 'removeListener', 'removeAllListeners', 'listeners', 'listenerCount'],
@@ -101,9 +108,9 @@ const LISTENER_METHODS = [
 /** Gives each simulated process its own events. */
 export function replaceProcessEvents(): void {
   if (builtIn === undefined) return;
-  replaceIn(process, { emit, exit });
-  // Jest gives a test a copy of `process`, but Node.js reports unhandled errors to the real one.
-  replaceIn(builtIn('node:vm').runInThisContext('process'), { emit });
+  replaceIn(process, { emit, exit, kill });
+  // Jest gives a test a copy of `process`, but Node.js reports unhandled errors to the real one. A saved `kill` calls its `_kill`.
+  replaceIn(builtIn('node:vm').runInThisContext('process'), { emit, _kill: kill });
   for (const name of LISTENER_METHODS)
     wrapMethod(process, name, (runtime, { args }) => {
       const emitter = emitterOf(runtime);

@@ -40,6 +40,8 @@ export interface Runtime {
 export interface LiveHooks {
   /** Whether the code's output is hidden. */
   readonly isSilent: boolean;
+  /** Whether the code belongs to a task, and not to `world`, a fake or a property. */
+  readonly isTask?: boolean;
   /** @param send the real `fetch`, if the code has called that function */
   fetch(request: Request, send?: (request: Request) => unknown): Promise<Response>;
   /** Ends the search with this error, even if the code catches it. */
