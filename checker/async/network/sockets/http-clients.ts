@@ -5,7 +5,7 @@
 
 import type { Agent, ClientRequest, RequestOptions } from 'node:http';
 import { getOrCreate } from '../../../language/collections.ts';
-import { dispatch, globalDispatchers, WITHOUT_AGENT } from '../../servers/http/dispatcher.ts';
+import { dispatch, globalDispatchers, WITHOUT_AGENT } from '../../http/dispatcher.ts';
 import { withDefaultTimeouts } from './idle-timers.ts';
 import type { Machine } from './network.ts';
 import type { ReplacedMethods } from './patches.ts';

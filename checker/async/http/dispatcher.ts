@@ -1,7 +1,7 @@
 /** Routes the real `fetch` of tasks through `node:http`, where `agents.ts` can pass it to a live fake. */
 
 import type { ClientRequest, IncomingMessage, RequestOptions } from 'node:http';
-import { wrapMethod } from '../../runtime/patch.ts';
+import { wrapMethod } from '../runtime/patch.ts';
 
 /** A request of undici, the library behind `fetch`. */
 interface Dispatch {

@@ -1,7 +1,7 @@
 import type { IncomingMessage, ServerResponse } from 'node:http';
-import { wrapMethod } from '../../runtime/patch.ts';
-import type { LiveHooks } from '../../runtime/runtime.ts';
-import { isLocalServer } from '../local-servers.ts';
+import { wrapMethod } from '../runtime/patch.ts';
+import type { LiveHooks } from '../runtime/runtime.ts';
+import { isLocalServer } from '../servers/local-servers.ts';
 import { memorySockets } from './memory-socket.ts';
 
 /**
