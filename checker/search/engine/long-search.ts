@@ -3,7 +3,7 @@ import type { RunningProfile } from './state-parts.ts';
 import { isPartial } from './strategies.ts';
 
 /** The time after which a search counts as long, in seconds. */
-const LONG_SEARCH = 10;
+export const LONG_SEARCH = 10;
 
 /** Measuring delays the search, so its one sample has only about this many characters of JSON. */
 const SAMPLE_SIZE = 2 ** 16;

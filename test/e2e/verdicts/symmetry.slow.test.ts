@@ -79,7 +79,7 @@ describe('a property that is not symmetric is rejected', () => {
   test.each([5, 6])('with %i clients', async (clients) => {
     for (const property of [lastFirst, inOrder])
       await expect(checked(property, clients)).rejects.toThrow(
-        /tickets: property ".*" treats .*client-1.* differently, which breaks the declared symmetry/,
+        /tickets: property ".*" treats client-1.* (specially|differently), which breaks the declared symmetry/,
       );
   });
 });

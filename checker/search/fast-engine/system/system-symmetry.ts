@@ -3,6 +3,7 @@
  * symmetric ids equally.
  */
 
+import { getOrCreate } from '../../../language/collections.ts';
 import { ModelError } from '../../../language/errors.ts';
 import type { SystemAction, SystemInstance } from '../../../language/model/instance.ts';
 import { canonicalKey } from '../../../language/values/canonical-key.ts';
@@ -88,7 +89,8 @@ export function permutationChecks(
     return checkedAction(
       `${name}: action "${action.name}"`,
       transformed,
-      (permutation) => subactions[images.get(permutation) ?? imageOf(action, permutation)]!,
+      (permutation) =>
+        subactions[getOrCreate(images, permutation, () => imageOf(action, permutation))]!,
       (permutation, slot, id) => [
         states.sourceOf(permutation, slot),
         states.layout.values[slot]!.image(id, permutations.inverseOf(permutation)),

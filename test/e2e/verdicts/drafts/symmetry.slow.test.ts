@@ -1,14 +1,18 @@
-// A declared symmetry that is wrong only in a rare state, or only for a rare permutation.
+// Declared symmetries of many processes, and ones that are wrong only in a rare state or for a rare permutation.
 
 import { expect, test } from 'vitest';
 import { check } from '../../../../checker/commands/library/check.ts';
 import { checkCommand } from '../../../unit/commands/cli/fake-io.ts';
 import { expectVerdict, withPrintedAccept } from '../expect-verdict.ts';
+import { commitSpec } from './symmetric-commit.ts';
+import { registerSpec } from './symmetric-register.ts';
+import { semaphoreSpec } from './symmetric-semaphore.ts';
+import { skewedLoadSpec } from './symmetry-beyond-the-budget.ts';
 import { bonusSpec } from './symmetry-broken-rarely.ts';
 import { handOverSpec } from './symmetry-of-six-nodes.ts';
 
 test('by default, the symmetry is tested in every state', async () => {
-  const message = 'action "pay" treats worker-1 and worker-5 differently';
+  const message = 'action "pay" treats worker-1 specially';
   expect(await checkCommand(bonusSpec)).toMatchObject({
     code: 2,
     text: expect.stringContaining(message),
@@ -16,11 +20,26 @@ test('by default, the symmetry is tested in every state', async () => {
   await expect(check(bonusSpec)).rejects.toThrow(message);
 });
 
-test('a sample of the permutations is UNTESTED until the spec accepts it', async () => {
-  const text = await expectVerdict(handOverSpec, 'UNTESTED');
-  expect(text).toContain('Symmetry was tested on a sample of the 720 permutations.');
-  await expectVerdict(withPrintedAccept(handOverSpec, text), 'HOLDS');
+test('a semaphore with six workers holds', async () => {
+  await expectVerdict(semaphoreSpec, 'HOLDS');
+});
+
+test('protocols with six and seven processes hold', { tags: ['full'] }, async () => {
+  for (const subject of [registerSpec, commitSpec])
+    expect((await check(subject)).verdict).toBe('HOLDS');
+});
+
+test('a special pair among six processes is rejected', async () => {
+  await expect(check(handOverSpec)).rejects.toThrow('treats node-1 and node-4 specially');
   expect((await check(handOverSpec, { symmetry: 'off' })).verdict).toBe('VIOLATED');
+});
+
+test('a sample of the permutations is UNTESTED until the spec accepts it', async () => {
+  const { code, text } = await checkCommand(skewedLoadSpec);
+  expect(code).toBe(1);
+  expect(text).toContain('UNTESTED');
+  expect(text).toContain('Symmetry was tested on a sample of the 720 permutations.');
+  expect((await check(withPrintedAccept(skewedLoadSpec, text))).verdict).toBe('HOLDS');
 });
 
 test('with --symmetry on, the user trusts the declaration, and a sample is only a note', async () => {

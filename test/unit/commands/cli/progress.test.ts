@@ -43,6 +43,17 @@ test('a restart is named', () => {
   expect(written[0]).toContain('679 MB  restarted without symmetry');
 });
 
+test('a search that is mostly a proof of symmetry says so, and names the alternative once', () => {
+  const { display, written } = displayed(false, 200);
+  display.show({ ...at(10, 1_000), isMostlyProof: true });
+  display.show({ ...at(20, 2_000), isMostlyProof: true });
+  expect(written).toEqual([
+    expect.stringMatching(/--symmetry on is faster, but tests only a sample of the states/),
+    expect.stringMatching(/679 MB {2}mostly proving symmetry\n$/),
+    expect.stringMatching(/679 MB {2}mostly proving symmetry\n$/),
+  ]);
+});
+
 test('a search on disk shows the size of its files, and the time until the next depth', () => {
   const { display, written } = displayed(true, 200);
   display.show({ ...at(1, 1_000), disk: { megabytes: 1234, share: 0, secondsLeft: 0 } });
