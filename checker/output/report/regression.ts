@@ -263,13 +263,14 @@ export function regressionSummary(run: RegressionRun, ansi: Colours): string {
   const passed = rows.filter((row) => rowStatus(row) === 'passed').length;
   const files = [...sharedFiles, ...ofTraces];
   const equivalent = files.filter(({ state }) => state === 'equivalent').length;
+  const isPass = passed === planned && isOnFile(run);
   const line =
-    passed === planned && !isOnFile(run)
+    passed === planned && !isPass
       ? 'Failed: the result files do not match the specs, although no verdict is unexpected'
       : countLine(run);
   return [
     '',
-    ansi.bold(passed === planned && isOnFile(run) ? ansi.green(line) : ansi.red(line)),
+    ansi.bold(isPass ? ansi.green(line) : ansi.red(line)),
     ...(isAllSkipped(run) && run.ignoresCommits
       ? ['To include committed changes, name their base, as in --changed main.']
       : []),
@@ -279,12 +280,12 @@ export function regressionSummary(run: RegressionRun, ansi: Colours): string {
     ...(files.every(isCurrent)
       ? []
       : [`If the change is intended, update the files: ${updateCommand}`]),
-    ...(equivalent === 0
+    ...(equivalent === 0 || !isPass
       ? []
       : [
           `${pluralise(equivalent, 'file')} would now be written differently, but ${equivalent === 1 ? 'is' : 'are'} still valid. To regenerate: ${updateCommand}`,
         ]),
-    ...(files.some(({ isPartial }) => isPartial)
+    ...(isPass && files.some(({ isPartial }) => isPartial)
       ? ['For async code in those files, only verdicts and visible steps were compared.']
       : []),
     '',

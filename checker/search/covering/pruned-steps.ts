@@ -40,6 +40,6 @@ export function violatedByPruned(
   return properties.filter(
     (property) =>
       isCheckedBeyond(configuration.properties[property]!) &&
-      protocol.labels.hasProperty(labels[0]!, property),
+      protocol.labels.hasProperty(labels[0]!, property, true),
   );
 }

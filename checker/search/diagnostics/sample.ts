@@ -43,7 +43,7 @@ export function replaySample(configuration: Configuration, search: Exploration):
 }
 
 /** The plain objects, arrays, Records and collections in a value. */
-export function objectsInValue(value: unknown, found = new Set<object>()): ReadonlySet<object> {
+function objectsInValue(value: unknown, found = new Set<object>()): ReadonlySet<object> {
   if (!isObject(value) || found.has(value)) return found;
   if (!isImmutable(value) && !isPlain(value) && !Array.isArray(value)) return found;
   found.add(value);

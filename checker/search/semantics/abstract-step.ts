@@ -28,6 +28,12 @@ export interface MappingInput {
   readonly world: unknown;
 }
 
+/** The result of a map or an abstract action that is not defined on a pruned step. Such a step is always allowed. */
+export const UNMAPPED = Object.freeze({ 'not defined beyond the bounds': true });
+
+export const applyChanges = (state: object, changes: object): object =>
+  changes === UNMAPPED ? UNMAPPED : { ...state, ...changes };
+
 /** The maximum number of actions or states that a reason lists. */
 const MAX_LISTED = 6;
 
@@ -43,10 +49,10 @@ export function findAbstractStep(
 ): AbstractStep {
   const from = abstractJson(refinement, before);
   const to = abstractJson(refinement, after);
-  if (areEqualJson(from, to)) return 'stutters';
-  const match = enabledAbstractSteps(refinement, before).find((step) =>
-    areEqualJson(step.target, to),
-  );
+  if (areEqualJson(from, to) || areEqualJson(to, UNMAPPED)) return 'stutters';
+  const enabled = enabledAbstractSteps(refinement, before);
+  const match = enabled.find((step) => areEqualJson(step.target, to));
+  if (!match && enabled.some((step) => areEqualJson(step.target, UNMAPPED))) return 'stutters';
   return { ...(match && { transition: match.transition }), changed: changedSlots(from, to) };
 }
 
@@ -96,7 +102,7 @@ export const enabledAbstractSteps = (
       action.act(state as never),
     ).map((changes) => ({
       transition: transitionOf(action),
-      target: jsonOfSystemState({ ...state, ...changes }),
+      target: jsonOfSystemState(applyChanges(state, changes)),
     })),
   );
 };

@@ -9,7 +9,7 @@ import { aModel } from '../../language/model/model.ts';
 import type { Stored } from '../../language/model/mutable/definition.ts';
 import type { Protocol } from '../../language/model/protocol.ts';
 import type { Rules } from '../../language/model/rules.ts';
-import { isSpec } from '../../language/spec/exported-specs.ts';
+import { isSpec, mapsLogToSpec } from '../../language/spec/exported-specs.ts';
 import type { Spec } from '../../language/spec/spec.ts';
 import type { SpecSettings } from '../../language/spec/variant.ts';
 import {
@@ -19,7 +19,6 @@ import {
   aString,
   either,
   fields,
-  isObject,
   listOf,
   optional,
   recordOf,
@@ -179,5 +178,4 @@ export function logOf<
 }
 
 /** Whether a value was made by `logOf`. */
-export const isLogMapping = (value: unknown): value is LogMapping =>
-  isObject(value) && isSpec(value['spec']) && typeof value['line'] === 'function';
+export const isLogMapping = (value: unknown): value is LogMapping => mapsLogToSpec(value);

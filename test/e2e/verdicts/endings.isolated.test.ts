@@ -1,10 +1,13 @@
+import { spawn } from 'node:child_process';
 import { writeFileSync } from 'node:fs';
 import { join, resolve } from 'node:path';
 import { describe, expect, test } from 'vitest';
 import {
+  ended,
   folder,
   folderWithSpecs,
   interruptAt,
+  offlineEnv,
   programOf,
   started,
 } from '../../unit/commands/cli/started.ts';
@@ -32,6 +35,13 @@ const PATIENT = { timeout: 240_000 };
 
 const NAMED =
   'counter: action "up" has not returned for 3 seconds. Look for an infinite loop. Press Ctrl-C to stop the check.\n';
+
+test('a closed pipe ends the command as SIGPIPE would: 141', async () => {
+  const args = [resolve('checker/commands/cli/start.mjs'), counting('piped', {}), 'counter'];
+  const child = spawn(process.execPath, args, { cwd: folder, env: offlineEnv() });
+  child.stdout.destroy();
+  expect(await ended(child)).toEqual({ code: 141, out: '', err: '' });
+});
 
 describe('a function of a model that never returns', PATIENT, () => {
   const hanging = counting('hanging', { action: 'while (at === 3)' });

@@ -2,6 +2,7 @@
 
 import { addTo } from '../../../language/collections.ts';
 import { joinNames } from '../../../language/values/format.ts';
+import type { PrunedExecution } from '../../../search/trace/causes/pruned-execution.ts';
 import { manualPage } from '../command-line.ts';
 import type { CheckReport } from '../outcome.ts';
 
@@ -33,12 +34,21 @@ export function explainPruned({ pruned, isPrunedMissing }: CheckReport): readonl
   if (isPrunedMissing)
     return [`No such execution is shown, because the search for one reached its limit. ${page}`];
   if (pruned === undefined) return [];
-  const { isShortest, step, isFair, guards } = pruned;
+  const { isShortest, step, isFair } = pruned;
+  const advice = guardAdvice(pruned);
   const guard =
-    guards.length === 0
+    advice === undefined
       ? ''
-      : ` A guard decides the property: let ${joinNames(guards)}. A pass then covers only that many of these steps, and is unreliable if they hinder the awaited work.`;
+      : ` ${advice} A pass then covers only that many of these steps, and is unreliable if they hinder the awaited work.`;
   return [
     `The trace shows ${isShortest ? 'a shortest' : 'one'} such execution. The pruned step, ${step}, is ${isFair ? 'fair' : 'not fair'}.${guard} ${guard ? `See ${link}.` : page}`,
   ];
+}
+
+function guardAdvice({ guards, lastUnfair }: PrunedExecution): string | undefined {
+  if (guards.length > 0) return `A guard decides the property: let ${joinNames(guards)}.`;
+  return (
+    lastUnfair &&
+    `The step to guard is ${lastUnfair}, the last one in the trace that is not fair: limit how often it happens, so that the bound is never reached.`
+  );
 }

@@ -4,11 +4,12 @@ import type { ParameterValues } from '../../../language/model/parameters.ts';
 import type { Configuration } from '../../../language/spec/configuration.ts';
 import { selectionOf } from '../../../language/spec/selection.ts';
 import type { Spec } from '../../../language/spec/spec.ts';
+import type { Observations } from '../../../search/engine/observations.ts';
 import type { StateProfile } from '../../../search/engine/state-parts.ts';
 import { satisfiesAssumption, tryConfigure } from '../../../search/other-sizes/trial.ts';
 import { checkCommand, isNamedByFile } from '../check-command.ts';
 
-export interface UnfinishedScope extends StateProfile {
+export interface UnfinishedScope extends StateProfile, Pick<Observations, 'actions'> {
   readonly spec: Spec;
   readonly scope: Configuration;
   readonly usesSymmetry: boolean;

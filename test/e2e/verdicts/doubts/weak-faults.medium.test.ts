@@ -166,7 +166,7 @@ test.each<[string, (design: Design) => Spec]>([
 ])('%s hides the difference between a broken and a correct design', async (code, specOf) => {
   for (const isBroken of [true, false]) {
     const text = await expectVerdict(specOf({ isBroken, isRemedied: false }), 'UNTESTED');
-    expect(text).toContain(`does not count because of ${code}.`);
+    expect(text).toContain(`does not count because of ${code}`);
     await expectVerdict(specOf({ isBroken, isRemedied: true }), isBroken ? 'VIOLATED' : 'HOLDS');
   }
 });

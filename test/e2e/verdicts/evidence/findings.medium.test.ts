@@ -6,7 +6,7 @@ import { storeSpec } from './store.ts';
 
 test('--sweep prints each warning once, with the combinations that have it', async () => {
   const text = await textOf(storeSpec, '--sweep', 'tornWrite=0..2');
-  expect(text).toMatch(/0 holds \d+ 1 holds \d+ with 1 warning/);
+  expect(text).toMatch(/0 holds \d+ 1 untested \d+ with 1 warning/);
   expect(text).toMatch(
     /Warning with tornWrite=1; tornWrite=2: \S+ \[action-never-taken: tornWrite]/,
   );

@@ -143,7 +143,7 @@ test('a spec can accept the warning', async () => {
   expect(await check(accepted, ['--strict'])).toMatchObject({ ...MISSED, code: 0, warnings: [] });
 });
 
-test.each(['--set writes=2', '--scope only', '--strategy dfs', '--engine reference', '--for 1s'])(
+test.each(['--set writes=2', '--scope only', '--strategy dfs', '--engine reference'])(
   'the variants are skipped with %s',
   async (options) => {
     const scoped = { ...cacheSpec('fifo'), scopes: { only: {} } };

@@ -94,6 +94,13 @@ describe('files of another version of Holds', () => {
     return { code, end: out.split('\n').slice(-3, -1), files };
   }
 
+  test('are not called valid after a check has failed', async () => {
+    const { files } = await checkedWith('unlocked', /false with/g, 'untrue with');
+    const failing = { ...roomSpec, name: 'failing', variants: {}, properties: [] };
+    const { code, out } = await all('--all', [roomSpec, failing], files);
+    expect([code, out]).toEqual([1, expect.not.stringContaining('still valid')]);
+  });
+
   test('are accepted if only the wording differs, until they are updated: 0', async () => {
     const { code, end, files } = await checkedWith('unlocked', /false with/g, 'untrue with');
     expect({ code, end }).toEqual({

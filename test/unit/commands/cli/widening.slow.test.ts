@@ -45,6 +45,9 @@ const stairsSpec = (safe: number, maySit = true): Spec =>
     },
   });
 
+/** The variants fail only with larger bounds, so they would leave a pass UNTESTED. */
+const withoutVariants = (one: Spec): Spec => ({ ...one, variants: {} });
+
 const widened = (one: Spec, more = '', outside = {}) =>
   run(`check stairs --for 60s ${more}`.trim().split(' '), [one], outside);
 
@@ -52,7 +55,7 @@ const widened = (one: Spec, more = '', outside = {}) =>
 const untimed = (text: string) => text.replaceAll(/in [\d.]+ s/g, 'in … s');
 
 test('--for continues after the scopes with larger bounds, and reports how far', async () => {
-  const { code, out } = await widened(stairsSpec(9));
+  const { code, out } = await widened(withoutVariants(stairsSpec(9)));
   expect(code).toBe(0);
   expect(out).toContain('HOLDS  stairs');
   expect(untimed(out.slice(out.indexOf('Beyond')))).toMatchInlineSnapshot(`
@@ -236,7 +239,7 @@ function nights() {
       steps.push(configuration.parameters['step']);
       return checkConfiguration(configuration, options);
     };
-    const { code, out } = await widened(one, '--keep night.json', {
+    const { code, out } = await widened(withoutVariants(one), '--keep night.json', {
       ...{ files, program, check: counted },
     });
     return { code, steps, isAnew: out.includes('Started from scratch') };

@@ -86,21 +86,46 @@ test.each<[Spec['scopes'], string, string, number]>([
     '--set restart=1',
     0,
   ],
-  [
-    {
-      timed: { synchronous: true },
-      deep: { ...common, synchronous: true, tornWrite: 1, diskLoss: 1 },
-    },
-    'late. Skipped: crash, restart, loss, duplication, partition, pause, diskLoss, tornWrite, 1 deep scope (--all)',
-    '--set late=1',
-    0,
-  ],
 ])('the scopes %j leave out %s', async (scopes, faults, options, code) => {
   expect(await followAdvice([storeWith(scopes)], 'store')).toEqual([
     faults,
     `store ${options}`,
     code,
   ]);
+});
+
+test('late messages are suggested only if a timer could notice them', async () => {
+  const scopes = {
+    timed: { synchronous: true },
+    deep: { ...common, synchronous: true, jump: 1, drift: 1, tornWrite: 1, diskLoss: 1 },
+  };
+  const { role, protocol, step, send, start } = vocabulary<
+    { kind: 'write' },
+    'client' | 'store',
+    'wait'
+  >();
+  const waiting = role<number>({
+    initial: () => step(0, send('store', { kind: 'write' }), start('wait', 1)),
+    timers: { wait: () => step(1) },
+  });
+  const store = role<number>({ initial: () => 0, on: { write: () => step(1) } });
+  const roles = () => ({ client: { count: 1, role: waiting }, store: { count: 1, role: store } });
+  const timed = spec(protocol({ name: 'store', roles }), {
+    about: 'a write with a timeout',
+    properties: [
+      invariant(
+        'one write',
+        each('store', (writes) => writes <= 1),
+      ),
+    ],
+    scopes,
+  });
+  expect(await followAdvice([timed], 'store')).toEqual([
+    expect.stringMatching(/^late\. Skipped: crash, restart, loss/),
+    'store --set late=1',
+    0,
+  ]);
+  expect((await run(['check', 'store'], [storeWith(scopes)])).out).not.toContain('late messages');
 });
 
 test('the command keeps the scope and the settings of the check', async () => {

@@ -231,7 +231,7 @@ test('giving up the symmetry is not a warning, and the details say why', async (
     await checkCommand(one, '--details'),
   ];
   expect(brief.code).toBe(0);
-  expect(brief.text).toContain('without symmetry reduction');
+  expect(brief.text).toContain('declared symmetry not used.');
   expect(detailed.text).toContain('declared symmetry not used: lock: action "enter" ');
 });
 
