@@ -1,31 +1,17 @@
-/** The steps in which segments arrive. */
+/** The steps in which segments arrive, and those that choose how writes are cut into reads. */
 
-import type { EnabledStep } from '../../reexecution/enabled-step.ts';
 import type { End, Segment } from '../sockets/tcp.ts';
-import type { Alarm } from './clock.ts';
-import { type Context, preceded } from './context.ts';
+import type { Context } from './context.ts';
 import type { Framing } from './framing.ts';
-
-/** Delivery takes no time for this many hops in a row. Each further one takes `LATENCY`, so that an endless exchange lets timers fire. */
-const FREE_HOPS = 50;
-const LATENCY = 10;
+import { type Step, tagOf } from './step.ts';
 
 export class Deliveries {
   /** Undefined until it first makes a difference. It then applies to the rest of the execution. */
-  framing: Framing | undefined = 'apart';
-  /** Is told when a node has got a connection. */
-  onConnect: (end: End) => void = () => {};
+  framing: Framing | undefined;
   readonly #context: Context;
-  readonly #isRepetition: () => boolean;
-  #hops = 0;
-  /** The segments from this one on belong to the next hop, which begins no earlier than `#hopDue`. */
-  #nextHop = 0;
-  #hopDue = 0;
 
-  /** @param isRepetition whether the present traffic is a heartbeat, for which the framing offers no choice */
-  constructor(context: Context, isRepetition: () => boolean) {
+  constructor(context: Context) {
     this.#context = context;
-    this.#isRepetition = isRepetition;
   }
 
   /** The ends to which something is on its way, by the age of their oldest segments. */
@@ -38,56 +24,32 @@ export class Deliveries {
     return links.sort((a, b) => orderOf(a) - orderOf(b));
   }
 
-  /** If the oldest segment must wait for its hop, the event that begins it. @param end undefined if nothing can arrive */
-  latencyOf(end: End | undefined): Alarm | undefined {
-    if (end === undefined) this.#hops = 0;
-    if (end === undefined || orderOf(end) < this.#nextHop) return undefined;
-    const { network, clock } = this.#context;
-    const begin = () => {
-      this.#nextHop = network.sent;
-      this.#hopDue = network.time + LATENCY;
-    };
-    if (this.#hops < FREE_HOPS) {
-      this.#hops++;
-      return void begin();
-    }
-    const due = this.#hopDue;
+  /** The step that only sets the framing. */
+  frame(framing: Framing): Step {
     const take = () => {
-      clock.advanceTo(due);
-      this.#context.journal.noteTimer(undefined, `${LATENCY} ms pass`, {
-        origin: origin(),
-        owner: 'Node.js',
-      });
-      begin();
+      this.framing = framing;
     };
-    const origin = () => 'latency';
-    return {
-      due,
-      origin,
-      step: { actor: undefined, kind: 'choice', tag: 'wait', label: '', take },
-    };
+    return { tag: `writes:${framing}`, take };
   }
 
   /** The step in which the oldest segment of a link arrives, or one for each way to read several writes. */
-  stepsAt(end: End): readonly EnabledStep[] {
-    const step = (framing: Framing) =>
-      this.#context.step(end.node, tagOf(framing === 'apart' ? 'read' : framing, end), () =>
-        this.#deliver(end, framing),
-      );
+  stepsAt(end: End): readonly Step[] {
+    const step = (framing: Framing, isKept = false) =>
+      this.#context.step(end.node, tagOf(framing === 'apart' ? 'read' : framing, end), () => {
+        if (isKept) this.framing = framing;
+        this.#deliver(end, framing);
+      });
     const { framing } = this;
-    const isRepetition = this.#isRepetition();
-    if (framing === 'split' && !isRepetition) return [step(framing)];
-    if (framing === 'split' || writesIn(end) < 2) return [step('apart')];
+    // A heartbeat offers no choice, and splitting each one would be slow.
+    const isRepetition = this.#context.phase === 'recovery' || !this.#context.rounds.isNew;
+    if (framing === 'split') return [step(isRepetition ? 'apart' : framing)];
+    if (writesIn(end) < 2) return [step('apart')];
     if (framing !== undefined || isRepetition) return [step(framing ?? 'apart')];
-    return (['apart', 'merged', 'shifted'] as const).map((chosen) =>
-      preceded(step(chosen), () => {
-        this.framing = chosen;
-      }),
-    );
+    return [step('apart', true), step('merged', true), step('shifted', true)];
   }
 
   /** A reset may discard what its sender had not transmitted yet. */
-  resetFirst(end: End): readonly EnabledStep[] {
+  earlyResets(end: End): readonly Step[] {
     const index = end.inbox.findIndex(({ kind }) => kind === 'reset');
     if (index < 1 || end.isCut || !end.isEstablished) return [];
     const take = () => {
@@ -99,7 +61,7 @@ export class Deliveries {
   }
 
   #deliver(end: End, framing: Framing): void {
-    const { network, journal, loop, secretCuts } = this.#context;
+    const { network, journal, loop, secretCuts, search, outages } = this.#context;
     const isMerging = framing === 'merged' || framing === 'shifted';
     const segments = end.inbox.splice(0, isMerging ? writesIn(end) : 1);
     const [{ kind }] = segments as [Segment];
@@ -109,7 +71,9 @@ export class Deliveries {
     if (kind === 'connect') loop.begin(() => task.run(() => network.accept(end, task)));
     else if (kind === 'data') end.receive(secretCuts.readsOf(end, segments.map(bytesOf), framing));
     else end.signal(kind);
-    if (kind === 'accepted') this.onConnect(end);
+    if (kind !== 'accepted') return;
+    search.hasConnected = true;
+    for (const { node } of [end, end.peer]) outages.delete(node);
   }
 }
 
@@ -122,5 +86,3 @@ function writesIn({ inbox }: End): number {
   const other = inbox.findIndex(({ kind }) => kind !== 'data');
   return other < 0 ? inbox.length : other;
 }
-
-export const tagOf = (action: string, end: End): string => `${action}:${end.connection}`;

@@ -36,7 +36,7 @@ export class Recovery {
 
   /** Returns undefined if the nodes run on. */
   conclude<V extends Verdict>(verdicts: readonly V[]): readonly V[] | undefined {
-    const { search, network, journal } = this.#context;
+    const { search, network, journal, lull } = this.#context;
     const hasDeadline = search.settings.deadline !== undefined;
     const isFailing = verdicts.some(({ name }) => search.endProperties.includes(name));
     if (this.#first === undefined) {
@@ -52,10 +52,7 @@ export class Recovery {
     if (isFailing && this.#runOn()) return undefined;
     if (isFailing || hasDeadline)
       return this.#final(verdicts, this.#first).map((verdict) => this.#explain(verdict));
-    search.longestRecovery = Math.max(
-      search.longestRecovery,
-      network.time - this.#order.lull.since,
-    );
+    search.longestRecovery = Math.max(search.longestRecovery, network.time - lull.since);
     return verdicts;
   }
 
@@ -81,10 +78,10 @@ export class Recovery {
   }
 
   #explain<V extends Verdict>(verdict: V): V {
-    const { search, network } = this.#context;
+    const { search, network, lull } = this.#context;
     const { deadline } = search.settings;
     if (![NO_HANG, ...search.endProperties].includes(verdict.name)) return verdict;
-    const after = (time: number) => durationText(time - this.#order.lull.since);
+    const after = (time: number) => durationText(time - lull.since);
     const heldAt = this.#heldAt.get(verdict.name);
     const note =
       deadline !== undefined && heldAt !== undefined

@@ -4,56 +4,62 @@
  */
 
 import { stringifyJson } from '../../../language/values/canonical.ts';
+import type { Execution } from '../../reexecution/execution.ts';
 import { ExecutionState } from '../../reexecution/search/execution-state.ts';
-import type { Alarm } from './clock.ts';
-import type { Context } from './context.ts';
+import type { Network } from '../sockets/network.ts';
+import type { Ledger } from './ledger.ts';
+import type { Round } from './step.ts';
 
 export class TimerRounds {
   /** Whether the present round, or else the last one, is no repetition. */
   isNew = true;
   /** False during the set-up, and once no choice depends on the rounds. */
   isTracking = false;
-  /** Whether the execution has had a fault or a deviation. Until then, a heartbeat counts as new after each request, whose data it may carry. */
-  isDisturbed = false;
-  readonly #context: Context;
+  readonly #execution: Execution;
+  readonly #network: Network;
+  readonly #ledger: Ledger;
   /** The keys of the idle rounds, each with whether it has opened a connection. */
   readonly #idle = new Map<string, boolean>();
   /** The keys of the timers of the present round. */
   #keys: string[] = [];
   /** The timer that has just fired, with the count of segments before it. */
-  #fired: { readonly alarm: Alarm; readonly sent: number } | undefined;
+  #fired: { readonly round: Round; readonly sent: number } | undefined;
   /** What properties could see, and the last connection, at the end of the last new round. */
   #before: { readonly state: string; readonly connection: unknown } | undefined;
 
-  constructor(context: Context) {
-    this.#context = context;
+  constructor(execution: Execution, network: Network, ledger: Ledger) {
+    this.#execution = execution;
+    this.#network = network;
+    this.#ledger = ledger;
   }
 
   /** Begins a round that no timer has caused. An attempt to connect may succeed now, so it counts as new. */
   reset(): void {
+    // Until the first fault or deviation, each heartbeat counts as new after a request, whose data it may carry.
+    const isDisturbed = this.#ledger.has('fault') || this.#ledger.has('deviation');
     for (const [key, hasDialled] of this.#idle)
-      if (hasDialled || !this.isDisturbed) this.#idle.delete(key);
+      if (hasDialled || !isDisturbed) this.#idle.delete(key);
     this.#keys = [];
     this.#before = undefined;
     this.isNew = true;
   }
 
   stopTracking(): void {
-    this.isTracking = this.#context.clock.needsOrigins = false;
+    this.isTracking = false;
     this.#fired = undefined;
     this.isNew = true;
   }
 
-  noteTimer(alarm: Alarm): void {
-    if (this.isTracking) this.#fired = { alarm, sent: this.#context.network.sent };
+  begin(round: Round): void {
+    if (this.isTracking) this.#fired = { round, sent: this.#network.sent };
   }
 
   /** Call it after each step. */
   update(): void {
     if (this.#fired === undefined) return;
-    const { alarm, sent } = this.#fired;
-    const key = `${this.#context.network.sent - sent} ${alarm.origin()}`;
-    const isNew = alarm.isAwaited === true || !this.#idle.has(key);
+    const { round, sent } = this.#fired;
+    const key = `${this.#network.sent - sent} ${round.origin()}`;
+    const isNew = round.isAwaited === true || !this.#idle.has(key);
     this.isNew = isNew || (this.isNew && this.#keys.length > 0);
     this.#keys.push(key);
     this.#fired = undefined;
@@ -64,9 +70,8 @@ export class TimerRounds {
     const keys = this.#keys.splice(0);
     const before = this.#before;
     if (!this.isTracking || (before && (keys.length === 0 || !this.isNew))) return;
-    const { execution, network } = this.#context;
-    const state = stringifyJson(new ExecutionState(execution, {}).serialise());
-    const connection = network.dialled.at(-1);
+    const state = stringifyJson(new ExecutionState(this.#execution, {}).serialise());
+    const connection = this.#network.dialled.at(-1);
     if (state !== before?.state) this.reset();
     else for (const key of keys) this.#idle.set(key, connection !== before.connection);
     this.#before = { state, connection };

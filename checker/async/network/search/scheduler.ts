@@ -1,220 +1,120 @@
 /**
- * Lists the steps of an execution on the network, by delay bounding: the usual step, the choices that are free, the deviations, which cost
- * one preemption each, and the faults.
+ * Offers the steps of an execution on the network, by delay bounding. Each point has three stages: `reach` takes note of the last step,
+ * `steps` lists what may happen and changes nothing, and the `take` of one of those steps charges its cost and lets it happen.
  */
 
-import { type EnabledStep, isStart } from '../../reexecution/enabled-step.ts';
-import { End } from '../sockets/tcp.ts';
-import { type Context, preceded } from './context.ts';
+import type { EnabledStep } from '../../reexecution/enabled-step.ts';
+import type { Context } from './context.ts';
+import { deviationsAt } from './deviations.ts';
 import { Faults } from './faults.ts';
-import type { Framing } from './framing.ts';
-import { type ChoicePoint, UsualOrder } from './usual-order.ts';
+import { type Point, type Step, withCost } from './step.ts';
+import { UsualOrder } from './usual-order.ts';
 
 export class NetworkScheduler {
   readonly order: UsualOrder;
-  readonly faults: Faults;
-  preemptionsLeft: number;
   readonly #context: Context;
-  /** The framing of the set-up. An execution with another than `apart` keeps it, and has no faults or deviations. */
-  #framing: Framing | undefined;
-  /** Whether the last step was a fault or a deviation. */
-  #wasDisturbed = false;
-  #hasExtremeDraw = false;
-  #hasVaried = false;
-  #isHarsh = false;
-  /** The nodes that have taken a step since faults were last offered with nothing in flight. */
-  readonly #stepped = new Set<string | undefined>();
+  readonly #faults: Faults;
+  /** Undefined while a question is open. */
+  #point: Point | undefined;
   /** Whether the present point offers faults and deviations. */
   #isOpen = false;
+  /** Whether the last step, apart from answers, was a fault or a deviation. */
+  #followsDisturbance = false;
 
   constructor(context: Context) {
     this.#context = context;
-    this.faults = new Faults(context, this.#asHarsh);
-    this.preemptionsLeft = context.search.settings.preemptions;
-    this.order = new UsualOrder(context, () => {
-      this.order.rounds.isTracking = true;
-      if (this.#framing !== 'apart') return;
-      this.order.deliveries.framing = undefined;
-      context.journal.endSetUp();
+    this.#faults = new Faults(context);
+    this.order = new UsualOrder(context);
+  }
+
+  reach(): void {
+    const { execution, ledger, questions } = this.#context;
+    if (execution.environment.draws.hasExtreme) ledger.charge('draw');
+    this.#faults.update();
+    this.#point = questions.length > 0 ? undefined : this.order.reach();
+    this.#isOpen = this.#point !== undefined && this.#isNew(this.#point) && this.#hasChoices;
+  }
+
+  steps(): readonly EnabledStep[] {
+    const steps = this.#point ? this.#stepsAt(this.#point) : (this.#context.questions[0] ?? []);
+    return steps.map((step) => {
+      const { actor, tag = '', label = '', budget } = step;
+      const take = () => this.#take(step);
+      return { actor, tag, label, kind: this.#kindOf(step), take, ...(budget && { budget }) };
     });
-    this.order.deliveries.onConnect = ({ node, peer }) => {
-      context.search.hasConnected = true;
-      for (const name of [node, peer.node]) this.faults.outages.delete(name);
-    };
   }
 
   /** A step is forced if it has no alternative, not even one with an extreme random number, and spends no budget. */
-  next(): { readonly steps: readonly EnabledStep[]; readonly isForced: boolean } {
-    if (this.#context.execution.environment.draws.hasExtreme && !this.#hasExtremeDraw) {
-      this.#hasExtremeDraw = true;
-      this.preemptionsLeft--;
-    }
-    this.#isOpen = false;
-    const steps = this.faults.nextQuestion() ?? this.#firstChoice() ?? this.#steps();
-    const mayDraw = this.#isOpen && this.preemptionsLeft > 0;
-    return { steps, isForced: steps.length === 1 && !mayDraw && steps[0]?.budget === undefined };
+  forcedAmong([first, second]: readonly EnabledStep[]): EnabledStep | undefined {
+    const mayDraw = this.#isOpen && this.#context.ledger.left > 0;
+    return second || mayDraw || first?.budget ? undefined : first;
   }
 
-  #firstChoice(): readonly EnabledStep[] | undefined {
-    if (this.#framing !== undefined) return undefined;
-    return (['apart', 'split', 'merged', 'shifted'] as const).map((framing) =>
-      preceded(this.#frame(framing), () => {
-        this.#framing = framing;
-      }),
-    );
+  /** Whether a point lies outside the set-up and the repeated heartbeats. */
+  #isNew({ kind }: Point): boolean {
+    if (!this.order.hasUsualSetUp || kind === 'nothing') return false;
+    return this.#context.rounds.isNew || kind === 'idle' || kind === 'release';
   }
 
-  #frame(framing: Framing): EnabledStep {
-    const take = () => {
-      this.order.deliveries.framing = framing;
-    };
-    return { actor: undefined, kind: 'choice', tag: `writes:${framing}`, label: '', take };
-  }
-
-  #steps(): readonly EnabledStep[] {
-    const { order } = this;
-    const wasDisturbed = this.#wasDisturbed;
-    this.#wasDisturbed = false;
-    this.#stepped.add(this.#context.execution.current?.task.name);
-    const point = order.next();
-    if (order.rounds.isTracking && !this.#hasChoices) order.rounds.stopTracking();
-    const isNew = order.rounds.isNew || point.isIdle === true || point.endsDelay === true;
-    this.#isOpen =
-      order.phase === 'requests' && this.#framing === 'apart' && isNew && this.#hasChoices;
-    const choices = [point.usual, ...(this.#isOpen ? order.arrivals.releases(false) : [])];
-    const usual = choices.flatMap((steps) => steps.slice(0, 1));
-    const variations = choices.flatMap((steps) => steps.slice(1)).flatMap(this.#asVariation);
-    if (!this.#isOpen || point.usual.length === 0) return [...usual, ...variations];
-    const free = this.#freeRequests(point);
-    const deviations = this.preemptionsLeft > 0 ? this.#deviations(point, free, wasDisturbed) : [];
-    return [
-      ...usual,
-      ...variations,
-      ...free,
-      ...deviations.map((step) => this.#asDeviation(step)),
-      ...this.#faultsAt(point).flatMap((step) => this.#asFault(step)),
-    ];
-  }
-
-  /** Variations are free, except that all of them together cost one preemption in an execution that also has a fault. */
-  readonly #asVariation = (step: EnabledStep): readonly EnabledStep[] => {
-    const isCharged = this.faults.hasStruck && !this.#hasVaried;
-    if (isCharged && this.preemptionsLeft === 0) return [];
-    const vary = () => {
-      this.#hasVaried = true;
-      if (isCharged) this.preemptionsLeft--;
-    };
-    return [{ ...preceded(step, vary), kind: isCharged ? 'deferral' : 'choice' }];
-  };
-
-  /** A fault may be silent, or end inside a write, without any preemption. If there are some, that takes the place of one. */
-  readonly #asHarsh = (step: EnabledStep): readonly EnabledStep[] => {
-    const { preemptions } = this.#context.search.settings;
-    if (preemptions === 0 || this.#isHarsh) return [step];
-    const spend = () => {
-      this.#isHarsh = true;
-      this.preemptionsLeft--;
-    };
-    return this.preemptionsLeft > 0 ? [preceded(step, spend)] : [];
-  };
-
-  #asFault(step: EnabledStep): readonly EnabledStep[] {
-    const isCharged = this.#hasVaried && !this.faults.hasStruck;
-    if (isCharged && this.preemptionsLeft === 0) return [];
-    const charge = () => {
-      if (isCharged) this.preemptionsLeft--;
-    };
-    return [preceded(this.#disturbing(step), charge)];
-  }
-
-  /** Whether it can still matter which rounds are repetitions. */
+  /** Whether any point could still offer more than the usual step. */
   get #hasChoices(): boolean {
-    const { execution } = this.#context;
-    const { phase, arrivals, deliveries } = this.order;
+    const { execution, ledger, phase } = this.#context;
+    const { delays, deliveries, requests } = this.order;
     return (
       phase === 'requests' &&
-      (this.preemptionsLeft > 0 ||
-        arrivals.hasDelays ||
-        arrivals.ofFakes.length > 0 ||
+      (ledger.left > 0 ||
+        this.#faults.hasBudget ||
+        requests.hasMore ||
+        delays.held.length > 0 ||
         deliveries.framing === 'split' ||
-        execution.hasBudget('disconnect') ||
-        execution.hasBudget('crash') ||
-        execution.tasks.some(({ idleCalls, isDown }) => isDown || idleCalls.length > 0))
+        execution.tasks.some(({ isDown }) => isDown) ||
+        execution.fakeSteps.enabled().length > 0)
     );
   }
 
-  /** A request is free during an outage, whenever the nodes wait or one dials again. So is one that is late anyway, or overtakes the longest delay. */
-  #freeRequests({ isDrained, endsDelay, arrival, usual }: ChoicePoint): readonly EnabledStep[] {
-    const source = arrival?.source;
-    const isDialling = source instanceof End && source.inbox[0]?.kind === 'connect';
-    const isFree =
-      (this.faults.outages.size > 0 && (isDrained || isDialling)) ||
-      (this.order.isLate && isDrained) ||
-      endsDelay;
-    return isFree && !usual.some(isStart)
-      ? this.order.requests(endsDelay ? 'during the delay' : 'during the outage')
-      : [];
-  }
-
-  #deviations(
-    point: ChoicePoint,
-    free: readonly EnabledStep[],
-    wasDisturbed: boolean,
-  ): readonly EnabledStep[] {
-    const { arrival, alarm, isIdle, usual } = point;
-    const { order } = this;
-    const ties = alarm ? this.#context.clock.tiesOf(alarm) : [];
+  /** The usual step comes first. The order of the others decides their names, and which counterexample is found. */
+  #stepsAt(point: Point): readonly Step[] {
+    const [context, { order }] = [this.#context, this];
+    const overtaken = this.#isOpen ? order.delays.overtaken : [];
+    const releases = overtaken
+      .filter((arrival) => point.kind !== 'release' || arrival !== point.delayed)
+      .map((arrival) => order.delays.releases(arrival));
+    const events = [order.stepsAt(point), ...releases];
     return [
-      ...([...usual, ...free].some(isStart) ? [] : order.requests('early')),
-      ...(isIdle ? [...order.requests('out of turn', 1, Infinity), ...this.#lateRequests()] : []),
-      ...(wasDisturbed && order.deliveries.framing !== 'split' ? [this.#frame('split')] : []),
-      ...ties.flatMap((tie) => order.ring(tie).usual),
-      ...(arrival && alarm ? arrival.steps() : []),
-      ...(arrival && !alarm ? order.arrivals.delaysOf(arrival) : []),
-    ];
+      ...events.flatMap((steps) => steps.slice(0, 1)),
+      ...events.flatMap((steps) => withCost('variation', steps.slice(1))),
+      ...(this.#isOpen ? deviationsAt(point, context, order, this.#followsDisturbance) : []),
+      ...(this.#isOpen ? this.#faults.stepsAt(point) : []),
+    ].filter(({ cost }) => context.ledger.affords(cost));
   }
 
-  #lateRequests(): readonly EnabledStep[] {
-    const { execution, clock } = this.#context;
-    const usesClock = clock.next !== undefined || execution.environment.hasReadDate;
-    if (this.order.isLate || !usesClock) return [];
-    const take = () => {
-      this.order.isLate = true;
-    };
-    return [{ actor: undefined, kind: 'deferral', tag: 'wait:long', label: '', take }];
+  /** The search tries a `choice` sooner than the other kinds. A harsh one only varies a fault that is late in its queue already. */
+  #kindOf({ cost }: Step): EnabledStep['kind'] {
+    if (cost === 'fault') return 'fault';
+    return cost !== 'harsh' && this.#context.ledger.priceOf(cost) > 0 ? 'deferral' : 'choice';
   }
 
-  /** A connection may break just before each of its segments, and a node may crash after each of its steps. Both may when nothing is in flight. */
-  #faultsAt({ arrival, alarm, isDrained }: ChoicePoint): readonly EnabledStep[] {
-    const { execution, network } = this.#context;
-    const { source, node: receiver } = (alarm ? undefined : arrival) ?? {};
-    const stepped = isDrained ? this.#takeStepped() : [execution.current?.task.name];
-    const nodes = isDrained ? stepped : [receiver];
-    const isAffected = ({ node, peer }: End) => nodes.includes(node) || nodes.includes(peer.node);
-    const ends = source instanceof End ? [source] : network.dialled.filter(isAffected);
-    const running = execution.tasks.filter(({ name }) => stepped.includes(name));
-    const ofFakes = this.order.arrivals.ofFakes.filter(
-      ({ kind, budget, actor }) =>
-        kind === 'fault' && (!budget || (actor === source && execution.hasBudget(budget))),
-    );
-    return [...this.faults.breaks(ends), ...this.faults.crashes(running), ...ofFakes];
+  #take(step: Step): unknown {
+    const { ledger, rounds, questions } = this.#context;
+    const isDisturbance = step.cost === 'fault' || step.cost === 'deviation';
+    if (this.#point) this.#leave(this.#point, isDisturbance);
+    else questions.shift();
+    ledger.charge(step.cost);
+    if (isDisturbance) this.#context.disturb();
+    if (step.round) rounds.begin(step.round);
+    return step.take();
   }
 
-  #takeStepped(): readonly (string | undefined)[] {
-    const nodes = [...this.#stepped];
-    this.#stepped.clear();
-    return nodes;
-  }
-
-  #asDeviation(step: EnabledStep): EnabledStep {
-    const spend = () => void this.preemptionsLeft--;
-    return { ...preceded(this.#disturbing(step), spend), kind: 'deferral', delayedStep: undefined };
-  }
-
-  #disturbing(step: EnabledStep): EnabledStep {
-    return preceded(step, () => {
-      this.#wasDisturbed = this.order.rounds.isDisturbed = true;
-      this.order.disturb();
-    });
+  /** Notes what a point has offered, so that the next ones do not repeat it. */
+  #leave(point: Point, isDisturbance: boolean): void {
+    const { rounds, clock } = this.#context;
+    this.#followsDisturbance = isDisturbance;
+    if (this.#isOpen) {
+      this.#faults.noteOffered(point);
+      this.order.delays.noteOffered();
+    } else if (rounds.isTracking && !this.#hasChoices) {
+      rounds.stopTracking();
+      clock.needsOrigins = false;
+    }
   }
 }

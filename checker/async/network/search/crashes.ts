@@ -1,0 +1,68 @@
+/** A node crashes. One step spends the budget, and questions follow: how its connections end, and what each of them loses. */
+
+import type { Task } from '../../reexecution/task.ts';
+import type { End } from '../sockets/tcp.ts';
+import { canTear, isPassive, lose } from './breaks.ts';
+import type { Context } from './context.ts';
+import { type Step, tagOf, withCost } from './step.ts';
+
+/** How a crashed node's connections end: as when a process exits, with resets, or not at all, as when a machine fails. */
+type CrashMode = 'exit' | 'reset' | 'silent';
+
+export function crashStep(context: Context, task: Task): Step {
+  const take = () => {
+    context.journal.noteFault({ kind: 'crash', process: task.name });
+    return context.execution.crash(task);
+  };
+  return { ...context.step(task.name, 'crash', take), budget: 'crash' };
+}
+
+/** Call it whenever a node has gone down. One that dies of an error exits in the ordinary way. */
+export function noteCrash(context: Context, task: Task): void {
+  const { network, search } = context;
+  const ends = network.ends.filter(
+    (end) => end.node === task.name && (end.isEstablished || network.dialled.includes(end)),
+  );
+  if (task.failures.get('')?.kind === 'uncaught') return void stop(context, ends, 'exit');
+  const step = (mode: CrashMode) => context.step(task.name, mode, () => stop(context, ends, mode));
+  const noticeable = ends.filter(isNoticeable);
+  const mayBeSilent =
+    search.settings.silentBreaks && noticeable.some(({ peer }) => isPassive(peer));
+  context.outages.add(task.name);
+  context.ask([
+    step('exit'),
+    ...(noticeable.length > 0 ? [step('reset')] : []),
+    ...withCost('harsh', mayBeSilent ? [step('silent')] : []),
+  ]);
+}
+
+/** Each connection has its own fate, so a reply may arrive although an earlier write to another node is lost. */
+function stop(context: Context, ends: readonly End[], mode: CrashMode): void {
+  const affected = mode === 'exit' ? [] : ends.filter(isNoticeable);
+  for (const end of ends) if (!affected.includes(end)) end.close();
+  const torn = mode === 'reset' && affected.find(({ peer }) => canTear(peer));
+  for (const end of affected) {
+    const step = (fate: 'keeps' | 'loses' | 'tears') =>
+      context.step(end.node, tagOf(fate, end), () => {
+        if (fate !== 'keeps') lose(context, end.peer, fate === 'tears');
+        sever(context, end, mode);
+      });
+    const harsh = withCost('harsh', end === torn ? [step('tears')] : []);
+    const hasSent = end.peer.inbox.some(({ kind }) => kind === 'data' || kind === 'end');
+    if (hasSent) context.ask([step('loses'), step('keeps'), ...harsh]);
+    else sever(context, end, mode);
+  }
+}
+
+function sever({ journal }: Context, end: End, mode: CrashMode): void {
+  const { peer } = end;
+  const isSilent = mode === 'silent' && isPassive(peer);
+  end.isCut = peer.isCut = true;
+  end.abandon();
+  if (isSilent) journal.noteSilence(peer.node);
+  else peer.expectReset();
+}
+
+/** Whether the fate of a crashed node's end makes a difference to another node. */
+const isNoticeable = (end: End): boolean =>
+  !end.isCut && end.peer.isAlive && end.peer.isEstablished && end.peer.node !== end.node;

@@ -1,0 +1,64 @@
+/** The steps in which a node starts, or one of its requests begins. A remark tells the reader of a trace why it begins at that time. */
+
+import type { Task } from '../../reexecution/task.ts';
+import { durationText } from '../trace/duration.ts';
+import type { Context } from './context.ts';
+import type { Step } from './step.ts';
+
+export class Requests {
+  /** Whether the next request waits for much longer than usual. */
+  isLate = false;
+  readonly #context: Context;
+
+  constructor(context: Context) {
+    this.#context = context;
+  }
+
+  get hasMore(): boolean {
+    return this.#context.execution.tasks.some(({ idleCalls }) => idleCalls.length > 0);
+  }
+
+  start(task: Task): Step {
+    const take = () => {
+      this.#context.journal.beginRound();
+      task.begin('', 'starts');
+    };
+    return { actor: { task, call: '' }, label: 'begins', take };
+  }
+
+  /** The next request of each node. */
+  inTurn(remark?: string): readonly Step[] {
+    return this.#context.execution.tasks.flatMap((task) =>
+      task.idleCalls.slice(0, 1).map((call) => this.#begin(task, call, remark)),
+    );
+  }
+
+  /** The later requests of each node. */
+  outOfTurn(): readonly Step[] {
+    return this.#context.execution.tasks.flatMap((task) =>
+      task.idleCalls.slice(1).map((call) => this.#begin(task, call, 'out of turn')),
+    );
+  }
+
+  /** The step that makes the next request late, if the code could notice. */
+  postponements(): readonly Step[] {
+    const { execution, clock } = this.#context;
+    const usesClock = clock.next !== undefined || execution.environment.hasReadDate;
+    const take = () => {
+      this.isLate = true;
+    };
+    return usesClock && !this.isLate ? [{ tag: 'wait:long', take }] : [];
+  }
+
+  #begin(task: Task, call: string, remark: string | undefined): Step {
+    const { journal, network, lull } = this.#context;
+    const wait = network.time - lull.since;
+    const take = () => {
+      journal.beginRound(this.isLate ? `after a pause of ${durationText(wait)}` : remark);
+      this.isLate = false;
+      this.#context.disturb();
+      task.begin(call);
+    };
+    return { actor: { task, call }, label: 'begins', take };
+  }
+}

@@ -1,0 +1,27 @@
+// What the steps of one execution on a network take from its preemptions.
+import { expect, test } from 'vitest';
+import { type Cost, Ledger } from '../../../../checker/async/network/search/ledger.ts';
+
+function after(bound: number, costs: readonly Cost[]): Ledger {
+  const ledger = new Ledger(bound);
+  for (const cost of costs) ledger.charge(cost);
+  return ledger;
+}
+
+test.each<[Cost[], number]>([
+  [['deviation', 'deviation', 'draw'], 3],
+  [['variation', 'variation'], 0],
+  [['fault', 'fault'], 0],
+  [['variation', 'fault', 'variation', 'fault'], 1],
+  [['fault', 'variation'], 1],
+  [['fault', 'harsh', 'fault', 'harsh'], 1],
+  [['fault', 'harsh', 'variation'], 2],
+])('%j takes %i', (costs, taken) => {
+  expect(after(5, costs).left).toBe(5 - taken);
+});
+
+test('a silent break needs no preemption, but takes the place of one', () => {
+  expect(after(0, ['fault']).affords('harsh')).toBe(true);
+  expect(after(1, ['fault', 'harsh']).affords('deviation')).toBe(false);
+  expect(after(1, ['deviation', 'fault']).affords('harsh')).toBe(false);
+});
