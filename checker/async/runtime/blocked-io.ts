@@ -55,7 +55,7 @@ function silence(object: object, name: string, stub: Patch): void {
 export function replaceFetch(): void {
   wrapMethod(globalThis, 'fetch', ({ live }, { args, original }) => {
     if (live === undefined) return rejectUse('fetch', REPLACE_FETCH);
-    return (async () => live.fetch(Reflect.construct(Request, args), original))();
+    return (async () => live.fetch(Reflect.construct(Request, args), original, Object(args[1])))();
   });
 }
 

@@ -42,14 +42,24 @@ export interface LiveHooks {
   readonly isSilent: boolean;
   /** Whether the code belongs to a task, and not to `world`, a fake or a property. */
   readonly isTask?: boolean;
-  /** @param send the real `fetch`, if the code has called that function */
-  fetch(request: Request, send?: (request: Request) => unknown): Promise<Response>;
+  /** @param send the real `fetch`, if the code has called that function, with `options` as its second argument */
+  fetch(
+    request: Request,
+    send?: (request: Request) => unknown,
+    options?: FetchOptions,
+  ): Promise<Response>;
   /** Ends the search with this error, even if the code catches it. */
   abortSearch(error: ModelError): void;
   /** The code has sent a message to another thread or process, as `import()` does, and may wait for the reply. */
   noteMessage(): void;
   /** The in-memory network, if the tasks are its nodes. */
   network(): { carries(url: string): boolean } | undefined;
+}
+
+/** The options of `fetch` that cannot be read from its `Request`. */
+export interface FetchOptions {
+  readonly dispatcher?: unknown;
+  readonly body?: unknown;
 }
 
 /** The runtime of the running code, and the first error that must end the search. */

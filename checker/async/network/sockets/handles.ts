@@ -151,7 +151,8 @@ export class SocketHandle extends Handle {
   connect6 = this.connect;
 
   getsockname = (out: object): number => describeAddress(out, this.end?.address);
-  getpeername = (out: object): number => describeAddress(out, this.end?.peer.address);
+  getpeername = (out: object): number =>
+    describeAddress(out, this.end?.knowsPeer ? this.end.peer.address : undefined);
 
   readStart(): number {
     this.#isReading = true;

@@ -3,9 +3,11 @@
  * own client has connections and timers that would outlive an execution.
  */
 
-import type { Agent, ClientRequest, RequestOptions } from 'node:http';
+import type { Agent, ClientRequest } from 'node:http';
 import { getOrCreate } from '../../../language/collections.ts';
-import { dispatch, globalDispatchers, WITHOUT_AGENT } from '../../http/dispatcher.ts';
+import { transport } from '../../http/send.ts';
+import { limitOf, type RequestPhase, timeoutError } from '../../http/timeouts.ts';
+import { type Dispatch, type OwnTimeouts, undiciError } from '../../http/undici.ts';
 import { withDefaultTimeouts } from './idle-timers.ts';
 import type { Machine } from './network.ts';
 import type { ReplacedMethods } from './patches.ts';
@@ -28,15 +30,13 @@ export function replaceHttpClients(patches: ReplacedMethods, current: () => Mach
   const agents = new WeakMap<Machine, Agent>();
   const createAgent = () =>
     new http.Agent({ keepAlive: true, keepAliveMsecs: FETCH.keepAlive, timeout: FETCH.unused });
-  const open = (origin: string | URL, options: RequestOptions) => {
-    const isPlain = new URL(origin).protocol === 'http:';
+  patches.replace(transport, 'open', (_, args, original) => {
+    const dispatch: Dispatch = Object(args[0]);
+    const isPlain = new URL(dispatch.origin).protocol === 'http:';
     const agent = isPlain && getOrCreate(agents, current(), createAgent);
-    return withTimeouts(WITHOUT_AGENT.open(origin, { ...options, agent }));
-  };
-  for (const dispatcher of globalDispatchers())
-    patches.replace(dispatcher, 'dispatch', (_, [options, handler]) =>
-      dispatch(Object(options), Object(handler), { open, translate }),
-    );
+    return withDefaults(Object(original(dispatch, { ...Object(args[1]), agent })), dispatch);
+  });
+  patches.replace(transport, 'translate', (_, [error]) => translate(Object(error)));
 }
 
 function forget(agent: Agent, name: string): void {
@@ -46,32 +46,28 @@ function forget(agent: Agent, name: string): void {
   for (const list of [...lists, agent.requests]) Reflect.deleteProperty(list, name);
 }
 
-function withTimeouts(request: ClientRequest): ClientRequest {
-  let kind = 'Headers';
-  const expire = (name: string) =>
-    request.destroy(
-      clientError(`${name}TimeoutError`, `${name.toUpperCase()}_TIMEOUT`, `${name} Timeout Error`),
-    );
-  request.once('socket', (socket) => {
+/** Applies the default timeout of each wait for which the code has set none. */
+function withDefaults(request: ClientRequest, own: OwnTimeouts): ClientRequest {
+  return request.once('socket', (socket) => {
+    let phase: RequestPhase;
+    const begin = (next: RequestPhase) => {
+      const limit = next === 'Connect' ? FETCH.connect : FETCH.response;
+      phase = next;
+      socket.setTimeout(typeof limitOf(own, next) === 'number' ? 0 : limit);
+    };
+    const onTimeout = () => request.destroy(timeoutError(phase));
     withDefaultTimeouts.add(socket);
-    const onTimeout = () => expire(socket.connecting ? 'Connect' : kind);
-    const awaitResponse = () => socket.setTimeout(FETCH.response);
-    if (socket.connecting) socket.setTimeout(FETCH.connect).once('connect', awaitResponse);
-    else awaitResponse();
+    begin(socket.connecting ? 'Connect' : 'Headers');
+    if (socket.connecting) socket.once('connect', () => begin('Headers'));
     socket.setKeepAlive(true, FETCH.keepAlive).on('timeout', onTimeout);
+    request.once('response', () => begin('Body'));
     request.once('close', () => socket.off('timeout', onTimeout));
     request.once('upgrade', () => socket.setTimeout(0));
   });
-  return request.once('response', () => {
-    kind = 'Body';
-  });
 }
-
-const clientError = (name: string, code: string, message: string): Error =>
-  Object.assign(new Error(message), { name, code: `UND_ERR_${code}` });
 
 /** `node:http` reports an orderly end before the end of the response as a reset without a system call. */
 const translate = (error: NodeJS.ErrnoException): Error =>
   error.code === 'ECONNRESET' && error.syscall === undefined
-    ? clientError('SocketError', 'SOCKET', 'other side closed')
+    ? undiciError('SocketError', 'SOCKET', 'other side closed')
     : error;

@@ -82,6 +82,16 @@ const stalling = (options: http.ServerOptions, text: string): Scene => ({
 
 const later = (act: () => unknown, wait = 100) => setTimeout(act, wait);
 
+/** The client writes and closes in one turn, and the server first asks for its address when it reads. */
+const lastWords = (close: 'resetAndDestroy' | 'destroy') =>
+  tcp(
+    (socket, log) =>
+      socket.on('error', ignore).on('data', () => log.push(typeof socket.remoteAddress)),
+    (socket) => later(() => socket.write('x') && socket[close]()),
+    {},
+    [],
+  );
+
 function countBytes(socket: net.Socket, log: Log): void {
   let [total, largest] = [0, 0];
   socket.on('data', ({ length }) => {
@@ -114,6 +124,8 @@ export const SCENES: Readonly<Record<string, Scene>> = {
   ),
   'a reset by the server': tcp((socket) => later(() => socket.resetAndDestroy()), ignore),
   'a reset by the client': tcp(ignore, (socket) => later(() => socket.resetAndDestroy())),
+  'a reset erases the address, even in front of unread data': lastWords('resetAndDestroy'),
+  'an end keeps the address': lastWords('destroy'),
   'closing with unread data is a reset': tcp(
     (socket) => later(() => socket.destroy()),
     (socket) => socket.write('x'),
