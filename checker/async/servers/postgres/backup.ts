@@ -8,7 +8,8 @@ import { type BackupFile, removeBackupFile, writeBackupFile } from '../backup-fi
 import type { Endpoint } from '../url.ts';
 import { querySequences, queryTables } from './catalog.ts';
 import { type PostgresClient, StatementError } from './client.ts';
-import { queryMessage } from './messages.ts';
+import { bytesOf, queryMessage } from './messages.ts';
+import { UNDO_REDEFINITIONS } from './redefinitions.ts';
 import { type SavedRelation, saveSequence, saveTable } from './saved-relations.ts';
 import { literal } from './sql.ts';
 
@@ -66,7 +67,8 @@ export class Backup {
     const dump = [await client.run(DUMP_SETTINGS), ...relations.map(({ dump }) => dump), ''];
     const file = writeBackupFile(endpoint, dump.join(';\n'), 'sql', 'psql YOUR_URL -f');
     const lastRequest = queryMessage(`${emergencyRestoreScript(relations)}; COMMIT; ${digest}`);
-    client.control.sendOnDeath(lastRequest.bytes, { ...file, confirmation });
+    const lastRequests = bytesOf([lastRequest, queryMessage(UNDO_REDEFINITIONS)]);
+    client.control.sendOnDeath(lastRequests, { ...file, confirmation });
     return new Backup(client, relations, file);
   }
 

@@ -34,6 +34,10 @@ export function message(type: string, body: string | Buffer = ''): PostgresMessa
 
 export const queryMessage = (sql: string): PostgresMessage => message('Q', `${sql}\0`);
 
+/** @param types the number of parameters whose types it names, followed by the ids of these types */
+export const prepareMessage = (name: string, sql: string, types: Buffer): PostgresMessage =>
+  message('P', Buffer.concat([Buffer.from(`${name}\0${sql}\0`), types]));
+
 export const errorMessage = (code: string, text: string): PostgresMessage =>
   message('E', `SERROR\0VERROR\0C${code}\0M${text}\0\0`);
 

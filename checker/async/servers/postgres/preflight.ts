@@ -49,15 +49,17 @@ export async function registerConnections(
   );
 }
 
+export const tryLock = async (client: PostgresClient): Promise<boolean> =>
+  (await client.run(`SELECT pg_try_advisory_lock(${LOCKS}, 0)`)) === 't';
+
 /** Polls, because a statement that waits would keep the other check's VACUUM from removing rows. */
 export async function acquireLock(
   client: PostgresClient,
   { label }: Endpoint,
   signal?: AbortSignal,
 ) {
-  const tryLock = async () =>
-    (await client.run(`SELECT pg_try_advisory_lock(${LOCKS}, 0)`)) === 't';
-  if (await poll(tryLock, { seconds: LOCK_WAIT_SECONDS, interval: 100, signal })) return;
+  const waiting = { seconds: LOCK_WAIT_SECONDS, interval: 100, signal };
+  if (await poll(() => tryLock(client), waiting)) return;
   throw new ModelError(
     `${label}: another check has been using this database for ${LOCK_WAIT_SECONDS / 60} minutes. Give each test file a database of its own.`,
   );

@@ -28,7 +28,7 @@ export interface Sql {
   readonly mayChangeSession: boolean;
 }
 
-const TOKEN = new RegExp(
+export const TOKEN = new RegExp(
   [
     /(?<space>(?:\s|--.*|\/\*[\s\S]*?\*\/)+)/,
     /(?<constant>[eE]'(?:[^'\\]|\\[\s\S]|'')*'|'[^']*(?:''[^']*)*'|(?<tag>\$(?:[a-zA-Z_]\w*)?\$)[\s\S]*?\k<tag>|\$?\d+(?:\.\d+)?)/,
