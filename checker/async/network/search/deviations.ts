@@ -1,12 +1,12 @@
 /** The steps that leave the usual order. Each is a deviation, except for a request at certain points. */
 
 import type { Context } from './context.ts';
-import { type Point, type Step, withCost } from './step.ts';
+import { type ChoicePoint, type Step, withCost } from './step.ts';
 import type { UsualOrder } from './usual-order.ts';
 
 /** @param followsDisturbance whether the last step was a fault or a deviation */
 export function deviationsAt(
-  point: Point,
+  point: ChoicePoint,
   context: Context,
   order: UsualOrder,
   followsDisturbance: boolean,
@@ -25,7 +25,11 @@ export function deviationsAt(
 }
 
 /** A request is free if it overtakes the longest delay, or is late anyway. So is one during an outage, whenever the nodes wait or one dials. */
-function remarkIfFree(point: Point, { outages }: Context, isLate: boolean): string | undefined {
+function remarkIfFree(
+  point: ChoicePoint,
+  { outages }: Context,
+  isLate: boolean,
+): string | undefined {
   if (point.kind === 'idle') return undefined;
   if (point.kind === 'release') return 'during the delay';
   const isDialling = 'arrival' in point && point.arrival?.end?.inbox[0]?.kind === 'connect';
@@ -34,7 +38,7 @@ function remarkIfFree(point: Point, { outages }: Context, isLate: boolean): stri
 }
 
 /** The other side of a tie comes first, an arrival is delayed, or a reset overtakes the writes before it. */
-function overtakings(point: Point, { clock }: Context, order: UsualOrder): readonly Step[] {
+function overtakings(point: ChoicePoint, { clock }: Context, order: UsualOrder): readonly Step[] {
   if (point.kind === 'alarm')
     return [...clock.tiesOf(point.alarm), ...(point.arrival?.steps() ?? [])];
   if (point.kind !== 'arrival') return [];

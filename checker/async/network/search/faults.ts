@@ -8,7 +8,7 @@ import type { End } from '../sockets/tcp.ts';
 import { breakStep, isBreakable } from './breaks.ts';
 import type { Context } from './context.ts';
 import { crashStep } from './crashes.ts';
-import { type Point, type Step, withCost } from './step.ts';
+import { type ChoicePoint, type Step, withCost } from './step.ts';
 
 export class Faults {
   readonly #context: Context;
@@ -32,13 +32,13 @@ export class Faults {
   }
 
   /** Call it when the execution leaves a point at which faults could strike. */
-  noteOffered(point: Point): void {
+  noteOffered(point: ChoicePoint): void {
     for (const end of this.#breakable(point))
       if (end.inbox.length === 0) this.#offeredAt.set(end, end.traffic);
     if (point.isDrained) this.#stepped.clear();
   }
 
-  stepsAt(point: Point): readonly Step[] {
+  stepsAt(point: ChoicePoint): readonly Step[] {
     const context = this.#context;
     const isNew = (end: End) => end.inbox.length > 0 || this.#offeredAt.get(end) !== end.traffic;
     return withCost('fault', [
@@ -49,7 +49,7 @@ export class Faults {
   }
 
   /** One end of each connection that may break. A call of a fake counts like a segment for the connections of its node. */
-  #breakable(point: Point): readonly End[] {
+  #breakable(point: ChoicePoint): readonly End[] {
     const { execution, network } = this.#context;
     if (!execution.hasBudget('disconnect')) return [];
     const arrival = point.kind === 'arrival' ? point.arrival : undefined;
@@ -61,7 +61,7 @@ export class Faults {
     return ends.filter(isBreakable);
   }
 
-  #crashable({ isDrained }: Point): readonly Task[] {
+  #crashable({ isDrained }: ChoicePoint): readonly Task[] {
     const { hasBudget, tasks, current } = this.#context.execution;
     const hasStepped = ({ name }: Task) =>
       isDrained ? this.#stepped.has(name) : name === current?.task.name;
@@ -69,7 +69,7 @@ export class Faults {
   }
 
   /** The next call takes effect and its node crashes, or a call that a crash has left in flight takes effect. */
-  #ofFakes(point: Point): readonly Step[] {
+  #ofFakes(point: ChoicePoint): readonly Step[] {
     const { fakeSteps, hasBudget } = this.#context.execution;
     const source = point.kind === 'arrival' ? point.arrival.source : undefined;
     return fakeSteps

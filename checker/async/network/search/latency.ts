@@ -6,7 +6,7 @@ import type { Alarm, Arrival } from './step.ts';
 const FREE_HOPS = 50;
 const LATENCY = 10;
 
-export class Latency {
+export class HopLatency {
   readonly #context: Context;
   #hops = 0;
   /** The segments from this one on belong to the next hop, which begins no earlier than `#hopDue`. */

@@ -8,7 +8,7 @@ import type { Execution } from '../../reexecution/execution.ts';
 import { ExecutionState } from '../../reexecution/search/execution-state.ts';
 import type { Network } from '../sockets/network.ts';
 import type { Ledger } from './ledger.ts';
-import type { Round } from './step.ts';
+import type { TimerRound } from './step.ts';
 
 export class TimerRounds {
   /** Whether the present round, or else the last one, is no repetition. */
@@ -23,7 +23,7 @@ export class TimerRounds {
   /** The keys of the timers of the present round. */
   #keys: string[] = [];
   /** The timer that has just fired, with the count of segments before it. */
-  #fired: { readonly round: Round; readonly sent: number } | undefined;
+  #fired: { readonly round: TimerRound; readonly sent: number } | undefined;
   /** What properties could see, and the last connection, at the end of the last new round. */
   #before: { readonly state: string; readonly connection: unknown } | undefined;
 
@@ -50,7 +50,7 @@ export class TimerRounds {
     this.isNew = true;
   }
 
-  begin(round: Round): void {
+  begin(round: TimerRound): void {
     if (this.isTracking) this.#fired = { round, sent: this.#network.sent };
   }
 

@@ -7,7 +7,7 @@ import type { EnabledStep } from '../../reexecution/enabled-step.ts';
 import type { Context } from './context.ts';
 import { deviationsAt } from './deviations.ts';
 import { Faults } from './faults.ts';
-import { type Point, type Step, withCost } from './step.ts';
+import { type ChoicePoint, type Step, withCost } from './step.ts';
 import { UsualOrder } from './usual-order.ts';
 
 export class NetworkScheduler {
@@ -15,7 +15,7 @@ export class NetworkScheduler {
   readonly #context: Context;
   readonly #faults: Faults;
   /** Undefined while a question is open. */
-  #point: Point | undefined;
+  #point: ChoicePoint | undefined;
   /** Whether the present point offers faults and deviations. */
   #isOpen = false;
   /** Whether the last step, apart from answers, was a fault or a deviation. */
@@ -51,7 +51,7 @@ export class NetworkScheduler {
   }
 
   /** Whether a point lies outside the set-up and the repeated heartbeats. */
-  #isNew({ kind }: Point): boolean {
+  #isNew({ kind }: ChoicePoint): boolean {
     if (!this.order.hasUsualSetUp || kind === 'nothing') return false;
     return this.#context.rounds.isNew || kind === 'idle' || kind === 'release';
   }
@@ -73,7 +73,7 @@ export class NetworkScheduler {
   }
 
   /** The usual step comes first. The order of the others decides their names, and which counterexample is found. */
-  #stepsAt(point: Point): readonly Step[] {
+  #stepsAt(point: ChoicePoint): readonly Step[] {
     const [context, { order }] = [this.#context, this];
     const overtaken = this.#isOpen ? order.delays.overtaken : [];
     const releases = overtaken
@@ -106,7 +106,7 @@ export class NetworkScheduler {
   }
 
   /** Notes what a point has offered, so that the next ones do not repeat it. */
-  #leave(point: Point, isDisturbance: boolean): void {
+  #leave(point: ChoicePoint, isDisturbance: boolean): void {
     const { rounds, clock } = this.#context;
     this.#followsDisturbance = isDisturbance;
     if (this.#isOpen) {

@@ -17,11 +17,11 @@ export interface Step {
   readonly cost?: Cost;
   readonly budget?: LiveFault;
   /** Set if it begins a round of traffic, as a timer does. */
-  readonly round?: Round;
+  readonly round?: TimerRound;
   take(): unknown;
 }
 
-export interface Round {
+export interface TimerRound {
   /** Equal for the rounds of one heartbeat. */
   origin(): string;
   /** Whether a request that has not returned may be waiting for its timer. */
@@ -62,7 +62,7 @@ type Next =
   | { readonly kind: 'end'; readonly time: number }
   | { readonly kind: 'nothing' };
 
-export type Point = Next & {
+export type ChoicePoint = Next & {
   /** Whether nothing is in flight, apart from what is delayed. */
   readonly isDrained?: boolean;
 };
