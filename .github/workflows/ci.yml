@@ -24,6 +24,9 @@ jobs:
           - { part: specs, node: 20.15.0 }
           - { part: quick, node: latest }
           - { part: specs, node: latest }
+          # Async code relies on private parts of each version.
+          - { part: async, node: 22 }
+          - { part: async, node: 24 }
     steps:
       - uses: actions/checkout@v6
       - uses: actions/setup-node@v6
