@@ -66,8 +66,8 @@ test.each([
 test('the comparison with TLC has the figures of the page on performance', () => {
   const page = readFileSync('docs/explanations/performance.md', 'utf8');
   const [, median, range] = /median ratio .* is (\S+), and the range is (.*)\.$/m.exec(page) ?? [];
-  expect(readme).toContain(`${range} times as fast as TLC`);
-  expect(readme).toContain(`with a median of ${median}.`);
+  expect(readme).toContain(`Holds is ${median} times as fast as TLC`);
+  expect(readme).toContain(`The range is ${range},`);
 });
 
 test('the count of states beside a command is that of its scope', () => {
