@@ -194,6 +194,20 @@ test('the clock is ahead for each client, also in statements that it has prepare
   }
 });
 
+test('the clock is never level with the date at which an execution began', async () => {
+  await db.seed('');
+  const value = await connect();
+  await ByHand.run({ db: postgres(db.url) }, async (hand) => {
+    const { clock } = hand.servers;
+    const read = () => run(hand, () => value('SELECT now()'));
+    await read();
+    for (let execution = 0; execution < 20; execution++) {
+      clock.beginExecution(Date.now());
+      expect(Number(await read())).toBeGreaterThan(clock.startDate);
+    }
+  });
+});
+
 test('the clock is read by BEGIN only once a statement has read it', async () => {
   await db.seed(`${EVENTS}; CREATE TABLE notes (known text)`);
   const value = await connect();
