@@ -20,10 +20,10 @@ const FROZEN = 'test/compatibility/manual-2.0';
 type Verdicts = Readonly<Record<string, string>>;
 
 /** The verdicts that differ from those of 2.0. "Upgrading" must name the cause of each. */
-const CHANGED: Verdicts = {};
+const CHANGED: Verdicts = { 'redis-lock': 'VIOLATED' };
 
 /** The specs that keep their verdicts, but need `--update` for their counts or traces. "Upgrading" must name the cause of each. */
-const OUTDATED: readonly string[] = [];
+const OUTDATED: readonly string[] = ['charges', 'repeats'];
 
 /** The verdicts of 2.0 for the modules in bugs/, which `--all` does not load. */
 const BUGS: Verdicts = {

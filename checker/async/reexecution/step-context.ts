@@ -32,6 +32,8 @@ export interface StepContext {
   observe(signature: string): void;
   /** Adds a line to the trace, if the execution is logged. */
   log(actor: TaskActor, text: () => string): void;
+  /** See `WaitSteps.holdsResponse`. */
+  holdsResponse(actor: TaskActor, call: object): Promise<boolean>;
   /** Lets the code and the servers work until they are quiescent. */
   settle(): Promise<void>;
   crash(task: Task): Promise<void>;

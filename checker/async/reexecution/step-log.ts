@@ -36,12 +36,13 @@ export class StepLog {
     this.#isEnabled = isEnabled;
   }
 
-  /** Adds a step. A task's first step replaces the line that only says that it begins. */
-  add(lane: string | undefined, text: () => string): void {
-    if (!this.#isEnabled) return;
+  /** Adds a step and returns it. A task's first step replaces the line that only says that it begins. */
+  add(lane: string | undefined, text: () => string): LoggedStep | undefined {
+    if (!this.#isEnabled) return undefined;
     const last = this.lines.at(-1);
     if (last?.lane === lane && last?.text === BEGINS) this.lines.pop();
     this.lines.push({ lane, text: text() });
+    return this.lines.at(-1);
   }
 
   /** Adds a consequence to the last step if that is in the same lane, and otherwise a step. */

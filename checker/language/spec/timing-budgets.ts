@@ -9,20 +9,43 @@ export const SLOW_CALL = 'slowCall';
 export const TIMING_BUDGETS = [LATE_START, SLOW_CALL] as const;
 export type TimingBudget = (typeof TIMING_BUDGETS)[number];
 
+/** The setting that says how many milliseconds a slow call may last. A spec has it among its parameters only if it names it. */
+export const LONGEST_CALL = 'longestCall';
+
+const HOUR = 3_600_000;
+
+export const longestCallParameter = (value = HOUR): Parameter =>
+  integer(value, { from: 0, to: 366 * 24 * HOUR });
+
+export const longestCallIn = (
+  values: ParameterValues,
+  shadowedFaults: readonly string[] = [],
+): number =>
+  shadowedFaults.includes(LONGEST_CALL) || !Object.hasOwn(values, LONGEST_CALL)
+    ? HOUR
+    : Number(values[LONGEST_CALL]);
+
 export const isTimingBudget = (name: string): name is TimingBudget =>
   TIMING_BUDGETS.some((budget) => budget === name);
 
-/** The budgets as parameters. Each is 1 unless the spec says otherwise, or has `serializable`, in whose serial executions no time passes. */
+/**
+ * The budgets of async code as parameters. Each is 1 unless the spec says otherwise, or has `serializable`, in whose serial executions no time passes.
+ * @param settings those of the scopes and the variants
+ */
 export function timingParameters(
-  faults: Partial<Record<TimingBudget, number>> | undefined,
+  spec: SpecLike,
+  faults: Partial<Record<TimingBudget | typeof LONGEST_CALL, number>> = {},
   properties: readonly object[],
-  shadowedFaults: readonly string[],
+  settings: readonly object[],
 ): readonly (readonly [string, Parameter])[] {
+  if (!spec.model.faults) return [];
   const usual = properties.some((property) => 'serial' in property && property.serial) ? 0 : 1;
-  return timingBudgetsOf({ shadowedFaults }).map((name) => [
-    name,
-    integer(faults?.[name] ?? usual, { from: 0, to: 9 }),
-  ]);
+  const budgets = timingBudgetsOf(spec).map(
+    (name) => [name, integer(faults[name] ?? usual, { from: 0, to: 9 })] as const,
+  );
+  const isNamed = [faults, ...settings].some((set) => Object.hasOwn(set, LONGEST_CALL));
+  if (!isNamed || !hasLongestCall(spec)) return budgets;
+  return [...budgets, [LONGEST_CALL, longestCallParameter(faults.longestCall)]];
 }
 
 interface SpecLike extends FaultNames {
@@ -33,6 +56,9 @@ interface SpecLike extends FaultNames {
 export const asyncFaultsOf = ({ model, shadowedFaults = [] }: SpecLike): readonly string[] =>
   (model.faults ?? []).filter((fault) => !shadowedFaults.includes(fault));
 
+export const hasLongestCall = ({ model, shadowedFaults = [] }: SpecLike): boolean =>
+  model.faults?.includes(SLOW_CALL) === true && !shadowedFaults.includes(LONGEST_CALL);
+
 /** The timing budgets among the settings of async code. */
 export const timingBudgetsOf = ({ shadowedFaults = [] }: FaultNames): readonly TimingBudget[] =>
   TIMING_BUDGETS.filter((name) => !shadowedFaults.includes(name));
@@ -42,10 +68,9 @@ export const declaredFaults = (
   spec: SpecLike & { readonly parameters: Readonly<Record<string, Parameter>> },
 ): ParameterValues =>
   Object.fromEntries(
-    asyncFaultsOf(spec).flatMap((fault) => {
+    [...asyncFaultsOf(spec), ...(hasLongestCall(spec) ? [LONGEST_CALL] : [])].flatMap((fault) => {
       const budget = spec.parameters[fault]?.default;
-      return budget === undefined || budget === Number(isTimingBudget(fault))
-        ? []
-        : [[fault, budget]];
+      const usual = fault === LONGEST_CALL ? HOUR : Number(isTimingBudget(fault));
+      return budget === undefined || budget === usual ? [] : [[fault, budget]];
     }),
   );

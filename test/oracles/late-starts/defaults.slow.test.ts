@@ -34,8 +34,12 @@ const verdictsOf = (program: Program, isLive: boolean) =>
 describe.each(BROKEN)('%s', (_, program, budget) => {
   test(`the bug needs ${budget}, and the correction holds`, async () => {
     expect(await verdictsOf(program, false)).toEqual(['VIOLATED', 'HOLDS']);
-    // A slow request for that lease also arrives after the lease has expired.
-    const others = program === LATE_STARTS.unrenewedLease ? { slowCall: 0 } : {};
+    // A slow call of a request that has begun on time also lets those lifetimes end.
+    const others = [LATE_STARTS.unrenewedLease, LATE_STARTS.slidingSession].some(
+      (one) => one === program,
+    )
+      ? { slowCall: 0 }
+      : {};
     const set = { ...others, [budget]: 0 };
     const without = await checkProgram(program, { isFixed: false, set });
     expect(without.verdict).toBe('HOLDS');
@@ -93,8 +97,11 @@ describe.each([false, true])('live: %s', (isLive) => {
     const hopeful: typeof paid = { ...paid, isOk: ({ order }) => order.value !== 'unknown' };
     const options = { isFixed: true, isLive };
     const report = await expectVerdict(specOfProgram(hopeful, options), 'VIOLATED');
-    expect(report).toMatch(/This needs a slow call.* faults: \{ slowCall: 0 \},/);
+    expect(report).toMatch(/This needs a slow call.* faults: \{ longestCall: 4999 \},/);
     expect(report).not.toContain('lateStart: 0');
-    await expectVerdict(specOfProgram(hopeful, { ...options, faults: { slowCall: 0 } }), 'HOLDS');
+    await expectVerdict(
+      specOfProgram(hopeful, { ...options, faults: { longestCall: 4999 } }),
+      'HOLDS',
+    );
   });
 });

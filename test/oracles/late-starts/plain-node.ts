@@ -25,8 +25,8 @@ interface HeldCall {
   readonly owner: string;
   readonly label: string;
   readonly args: readonly unknown[];
-  /** Resolves when the call has taken effect. */
-  release(): Promise<unknown>;
+  /** Lets the call take effect, and returns the function that delivers its response. */
+  release(): Promise<() => void>;
 }
 
 type Calls = Readonly<Record<string, () => unknown>>;
@@ -38,6 +38,7 @@ class PlainRun {
   readonly #program: Program;
   readonly #begun = new Set<string>();
   #held: readonly HeldCall[] = [];
+  readonly #responses: (() => void)[] = [];
 
   /** Whether the last step has waited for a timer, which has then fired. */
   #hasWaited = false;
@@ -59,8 +60,10 @@ class PlainRun {
           (_, method: string) =>
           (...args: unknown[]) =>
             new Promise((resolve) => {
-              const release = async () =>
-                resolve(await Reflect.apply(Reflect.get(fake, method), fake, args));
+              const release = async () => {
+                const result = await Reflect.apply(Reflect.get(fake, method), fake, args);
+                return () => resolve(result);
+              };
               this.#held = [...this.#held, { owner, label: `${name}.${method}(`, args, release }];
             }),
       });
@@ -86,9 +89,10 @@ class PlainRun {
     this.#hasWaited = amount !== undefined;
     // A timer of the code was started earlier, so it fires before this one of the same length.
     if (length)
-      await sleep(length === '31 days ' ? LONGEST_WAIT : this.#ms(millisecondsIn(length)) + 2);
+      await sleep(length.includes('days') ? LONGEST_WAIT : this.#ms(millisecondsIn(length)) + 2);
     else if (timer) await sleep(2);
     else if (request) void this.#begin(request);
+    else if (words.includes('receives the response')) this.#responses.shift()?.();
     else await this.#release(owner, words);
     await settle();
   }
@@ -103,7 +107,9 @@ class PlainRun {
     );
     if (call === undefined) throw new Error(`Node.js cannot take the step "${owner} ${words}".`);
     this.#held = this.#held.filter((other) => other !== call);
-    await call.release();
+    const respond = await call.release();
+    if (words.includes('response delayed')) this.#responses.push(respond);
+    else respond();
   }
 }
 
@@ -119,7 +125,7 @@ export const stepsIn = (trace = ''): Steps =>
 /** Whether the invariant of the broken program holds after these steps. @param redis a client of a real server */
 export async function isOkInNode(program: Program, steps: Steps, redis?: object): Promise<boolean> {
   const isLate = (task: string) =>
-    steps.some(([, words]) => words.split(/ pass(?:es)? before /)[1]?.includes(task));
+    steps.some(([, words]) => words.split(/ pass(?:es)? before |, and then /)[1]?.includes(task));
   const run = new PlainRun(program, isLate, redis);
   for (const [owner, words] of steps) await run.take(owner, words);
   return program.isOk(run.world, run.results, Reflect.get(run.server ?? {}, 'shown'));

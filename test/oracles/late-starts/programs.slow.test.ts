@@ -6,8 +6,8 @@ import { checkProgram, type Options, specOfProgram } from './specs.ts';
 
 const TOGETHER_AND_FAST = { lateStart: 0, slowCall: 0 };
 
-/** With a slow call, two saves of the first can overlap, and a reader of the second gives up. */
-const NEED_FAST_CALLS = ['debouncedSave', 'recompute'];
+/** With a slow call, two saves of the first can overlap, a reader of the second gives up, and the third serves a stale value. */
+const NEED_FAST_CALLS = ['debouncedSave', 'recompute', 'ttlCache'];
 
 const verdictOf = async (program: Program, options: Options) =>
   (await checkProgram(program, options)).verdict;
@@ -19,9 +19,15 @@ describe.each(Object.entries<Program>(PROGRAMS))('%s', (name, program) => {
       const set = TOGETHER_AND_FAST;
       expect(await verdictOf(program, { isFixed: false, isLive, set })).toBe('HOLDS');
       expect(await verdictOf(program, { isFixed: false, isLive })).toBe('VIOLATED');
-      const faults = { slowCall: NEED_FAST_CALLS.includes(name) ? 0 : 1 };
+      const faults = { slowCall: 0 };
       expect(await verdictOf(program, { isFixed: true, isLive, faults })).toBe('HOLDS');
     },
+  );
+
+  test.skipIf(NEED_FAST_CALLS.includes(name)).each(program.usesRedis ? [false] : [false, true])(
+    'the correction also survives a slow call (live: %s)',
+    { tags: ['full'] },
+    async (isLive) => expect(await verdictOf(program, { isFixed: true, isLive })).toBe('HOLDS'),
   );
 
   test.skipIf(program.usesRedis || name === 'overlappingSaves')(
@@ -52,7 +58,13 @@ test('a key that lives for a day expires before a late start', async () => {
 });
 
 test.each(TOGETHER)('$about, but only if the requests arrive together', async (program) => {
-  const report = await expectVerdict(specOfProgram(program, { isFixed: true }), 'VIOLATED');
-  expect(report).toMatch(/This needs a late start.* faults: \{ lateStart: 0 \},/);
-  expect(await verdictOf(program, { isFixed: true, faults: { lateStart: 0 } })).toBe('HOLDS');
+  const report = await expectVerdict(
+    specOfProgram(
+      { ...program, longestCall: undefined },
+      { isFixed: true, faults: { slowCall: 0 } },
+    ),
+    'VIOLATED',
+  );
+  expect(report).toMatch(/This needs a late start.* faults: \{ slowCall: 0, lateStart: 0 \},/);
+  expect(await verdictOf(program, { isFixed: true, faults: TOGETHER_AND_FAST })).toBe('HOLDS');
 });

@@ -30,6 +30,8 @@ export interface Program<World = Readonly<Record<string, object>>> {
   server?(world: World, isFixed: boolean, ms: Milliseconds): object;
   readonly tasks?: Readonly<Record<string, Task<World>>>;
   readonly usesRedis?: true;
+  /** The milliseconds within which the corrected program assumes that every call returns. */
+  readonly longestCall?: number | undefined;
   /** How many times faster its durations pass in plain Node.js. */
   readonly speedUp?: number;
   /** The invariant. `shown` is the value of the server's getter of that name. */
@@ -233,6 +235,7 @@ const windowsOf = (results: Results) => Object.values(results).filter(Number.isI
 
 const windowLimiter = program({
   about: 'one call passes in each window',
+  longestCall: 0,
   world: () => ({ api: new Api() }),
   server({ api }, isFixed) {
     let [start, used] = [Date.now(), 0];
@@ -368,6 +371,7 @@ const webhook: Task<{ api: Api }> = async ({ redis, api }, isFixed) => {
 /** The key expires by design, so the property allows for a charge on another day. */
 export const idempotencyKey = program({
   about: 'a webhook that comes twice in a day charges once',
+  longestCall: 0,
   world: () => ({ api: new Api() }),
   usesRedis: true,
   tasks: { first: webhook, second: webhook },

@@ -34,7 +34,12 @@ function tasksOf(program: Program, { isFixed, real }: Options) {
 
 /** The spec with the invariant of a program. */
 export function specOfProgram(program: Program, options: Options) {
-  const { isLive, real, faults } = options;
+  const { isLive, real, isFixed } = options;
+  const { longestCall } = program;
+  const faults = {
+    ...(isFixed && longestCall !== undefined && { longestCall }),
+    ...options.faults,
+  };
   const redis = () => real?.server ?? new FakeRedis();
   const world = () => ({ ...program.world(), ...(program.usesRedis && { redis: redis() }) });
   const definition = { name: 'program', tasks: tasksOf(program, options) };

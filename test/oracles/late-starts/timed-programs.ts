@@ -241,6 +241,7 @@ const print =
 
 export const unrenewedLease = program({
   about: 'one job at a time',
+  longestCall: 5000,
   speedUp: 100,
   usesRedis: true,
   world: () => ({ printer: new Printer() }),
@@ -464,6 +465,7 @@ const increment =
 export const lockWithLifetime = (names: readonly string[]) =>
   program({
     about: 'no update is lost',
+    longestCall: 20_000,
     usesRedis: true,
     world: () => ({ count: new Cell(0) }),
     tasks: Object.fromEntries(names.map((name) => [name, increment(name)])),

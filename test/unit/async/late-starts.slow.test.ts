@@ -135,7 +135,7 @@ describe.each(EXECUTORS)('the executions, with %s', (_, isLive) => {
   test('all tasks can be late, even if nothing has read the clock yet', async () => {
     const buy: Tasks[string] = async ({ store }) => {
       await store.get('price');
-      await store.set('bug', new Date().getUTCMonth() > 0);
+      await store.set('bug', new Date().getUTCDate() > 1);
     };
     expect(await verdictsOf(specOf({ ann: buy }), [0, 1])).toEqual(['HOLDS', 'VIOLATED']);
   });
@@ -144,10 +144,25 @@ describe.each(EXECUTORS)('the executions, with %s', (_, isLive) => {
     const both = specOf({ ann: oncePerDay, bob: oncePerDay });
     expect(await verdictsOf(both, [0, 1])).toEqual(['HOLDS', 'VIOLATED']);
     const { counterexample } = await check(both, { set: { lateStart: 1 } });
-    expect(counterexample?.text).toMatch(/31 days pass before (ann|bob) begins/);
+    expect(counterexample?.text).toMatch(/1 day 1 ms pass before (ann|bob) begins/);
   });
 
-  test('so can a task that sleeps first', async () => {
+  test('the longest late start ends with the first month that ends more than 30 days later', async () => {
+    const dates = new Set<string>();
+    const ann: Tasks[string] = ({ store }) =>
+      store.get('key').then(() => store.set('date', new Date().toISOString()));
+    const note = (state: unknown) =>
+      dates.add(String((state as { store: Store }).store.values['date'])).size > 0;
+    await check(specOf({ ann }, { properties: [invariant('noted', note)] }));
+    expect(
+      [...dates]
+        .filter((date) => date.startsWith('2030'))
+        .sort()
+        .at(-1),
+    ).toBe('2030-01-31T23:59:59.999Z');
+  });
+
+  test('a task that sleeps first can begin days later', async () => {
     const sleeper: Tasks[string] = (world) => sleep(100).then(() => oncePerDay(world));
     const both = specOf({ ann: sleeper, bob: sleeper });
     expect(await verdictsOf(both, [0, 1])).toEqual(['HOLDS', 'VIOLATED']);
@@ -158,6 +173,10 @@ describe.each(EXECUTORS)('the executions, with %s', (_, isLive) => {
       Promise.resolve(oncePerDay(world)).then(() => world.store.get('last'));
     expect(await verdictsOf(specOf({ ann }), [0, 1], set)).toEqual(['HOLDS', 'VIOLATED']);
   });
+});
+
+describe.each(EXECUTORS)('the moments, with %s', (_, isLive) => {
+  const specOf = specsWith(isLive);
 
   test('a request can begin partway through a timer', async () => {
     const server: Tasks[string] = ({ store }) => {
@@ -323,7 +342,7 @@ test('a request can begin partway through the lifetime of a key in FakeRedis', a
   });
   const cart = spec(model, {
     about,
-    faults: { lateStart: 2 },
+    faults: { lateStart: 2, slowCall: 0 },
     properties: [invariant('a cart is reserved', ({ shop }) => shop.pay?.result !== 'book,')],
   });
   expect((await check(cart)).counterexample?.text).toContain(

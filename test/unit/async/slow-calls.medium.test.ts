@@ -58,9 +58,11 @@ const timingOut = (timeout: number, count = 1): Tasks => ({
 describe.each([false, true])('slow calls (live: %s)', (isLive) => {
   const { specOf, verdictOf } = specsWith(isLive);
 
-  test('a call can outlast a timer of less than an hour', async () => {
-    expect(await verdictOf(timingOut(3_599_999))).toBe('VIOLATED');
-    expect(await verdictOf(timingOut(3_600_000))).toBe('HOLDS');
+  test('a call can outlast a timer of up to an hour, or up to longestCall', async () => {
+    expect(await verdictOf(timingOut(3_600_000))).toBe('VIOLATED');
+    expect(await verdictOf(timingOut(3_600_001))).toBe('HOLDS');
+    expect(await verdictOf(timingOut(3_600_001), { longestCall: 7_200_000 })).toBe('VIOLATED');
+    expect(await verdictOf(timingOut(5000), { longestCall: 4999 })).toBe('HOLDS');
   });
 
   test('two timeouts in a row need two slow calls', async () => {
@@ -75,7 +77,8 @@ describe.each([false, true])('slow calls (live: %s)', (isLive) => {
       for (const time of [300, 20, 7000]) setTimeout(expectAt, time, time);
       await store.add('work');
     };
-    expect(await verdictOf({ ann: task, bob: ({ store }) => store.add('work') })).toBe('HOLDS');
+    const tasks: Tasks = { ann: task, bob: ({ store }) => store.add('work') };
+    expect(await verdictOf(tasks, { lateStart: 0 })).toBe('HOLDS');
   });
 
   test('no timer fires during a synchronous call', async () => {

@@ -4,7 +4,7 @@ import { expect, test } from 'vitest';
 import { exactDuration } from '../../../checker/async/tasks/time.ts';
 import { matchers } from '../../../checker/commands/library/matchers.ts';
 import { FakeRedis, inEveryOrder, invariant, spec } from '../../../checker/index.ts';
-import { checkCommand } from '../commands/cli/fake-io.ts';
+import { checkCommand, run } from '../commands/cli/fake-io.ts';
 
 const sleep = (milliseconds: number) => new Promise((resolve) => setTimeout(resolve, milliseconds));
 
@@ -71,29 +71,41 @@ test.each([
     }),
   );
   expect(text).toMatch(/Key steps:.* pass before worker begins.* pass while /);
-  expect(text).toContain('Either budget at 0 rules out this execution.');
-  expect(text.match(/faults: \{.*?\},/g)).toEqual(['faults: { slowCall: 0 },']);
+  expect(text).toContain('The setting lateStart: 0 also rules out this execution.');
+  expect(text.match(/faults: \{.*?\},/g)).toEqual([
+    expect.stringMatching(/^faults: \{ longestCall: \d999 \},$/),
+  ]);
 });
 
 test('a pass with a warning prints the key that accepts it', async () => {
   const model = inEveryOrder({
-    name: 'deadline',
-    world: { jobs: new Counter() },
-    tasks: {
-      async ann({ jobs }) {
-        const deadline = Date.now() + 500;
-        await jobs.read();
-        if (Date.now() < deadline) await jobs.add();
-      },
-    },
+    name: 'logs',
+    world: { log: { add(_line: string) {} } },
+    tasks: { ann: ({ log }) => void [log.add('a'), log.add('b')] },
   });
-  const { out } = await checkCommand(
+  const { out } = await checkCommand(spec(model, { about: 'two lines', properties: [] }));
+  expect(out).toContain("\n      accept: { 'synchronous-calls: log': 'the reason' },\n");
+});
+
+test('longestCall is a setting of faults, scopes and --set, and a lower one is a weaker guarantee', async () => {
+  const model = inEveryOrder({
+    name: 'jobs',
+    world: { jobs: new Counter() },
+    tasks: { worker: tasks.worker },
+  });
+  const specWith = (scopes: Record<string, { longestCall?: number }>) =>
     spec(model, {
-      about: 'a deadline',
+      about: 'a job',
+      scopes,
       properties: [invariant('once', ({ jobs }) => jobs.count <= 1)],
-    }),
-  );
-  expect(out).toContain("\n      accept: { 'clock-stands-still: ann': 'the reason' },\n");
+    });
+  const [plain, limited] = [specWith({ only: {} }), specWith({ only: { longestCall: 500 } })];
+  expect((await checkCommand(plain)).text).not.toContain('longestCall');
+  expect((await checkCommand(plain, '--set=longestCall=20')).text).toContain('longestCall = 20');
+  expect(await checkCommand(plain, '--set=longestCall=-1')).toMatchObject({ code: 2 });
+  const { files } = await run(['check', '--all', '--update'], [plain]);
+  const { out } = await run(['check', '--all'], [limited], { files });
+  expect(out).toContain('longestCall went from 3600000 to 500');
 });
 
 test.each([

@@ -7,7 +7,6 @@ import { snapshotOf } from '../../tasks/values/snapshot.ts';
 import type { CallOutcome, FakeRequest } from '../replay/event-log.ts';
 import { nextEventTime } from './clock.ts';
 import { crashWithOrphans, orphanSteps } from './orphans.ts';
-import { pauseSteps } from './pauses.ts';
 import type { Process } from './process-steps.ts';
 import {
   type ActiveProcess,
@@ -27,20 +26,26 @@ import {
 } from './state.ts';
 import { requestText, responseText } from './step-text.ts';
 import { crashedTask, type TaskState } from './task-state.ts';
+import type { Waits } from './waits.ts';
 
-type Steps = (process: Process, state: State, processes: readonly Process[]) => readonly TaskStep[];
+interface Context {
+  readonly processes: readonly Process[];
+  readonly waits: Waits;
+}
+
+type Steps = (process: Process, state: State, context: Context) => readonly TaskStep[];
 
 const STEPS: Readonly<Record<TaskFault, Steps>> = {
   crash: crashSteps,
-  restart: (process, state, processes) =>
+  restart: (process, state, { processes }) =>
     process.taskIn(state).at === 'down' ? startSteps('restarts', process, state, processes) : [],
-  duplication: (process, state, processes) =>
+  duplication: (process, state, { processes }) =>
     process.taskIn(state).at === 'idle' ? startSteps('begins', process, state, processes) : [],
   loss(process, state) {
     const active = process.activeIn(state);
     return active?.ready.flatMap((ready) => lossSteps(process, active, ready)) ?? [];
   },
-  pause: pauseSteps,
+  pause: (process, state, { waits }) => waits.pauses(process, state),
 };
 
 /** The steps in which a fault happens to a process within its budget, or an earlier fault has its delayed effect. */
@@ -49,10 +54,10 @@ export function faultSteps(
   budget: number,
   process: Process,
   state: State,
-  processes: readonly Process[],
+  context: Context,
 ): readonly TaskStep[] {
   const { [fault]: count = 0 } = state[HIDDEN_FIELD];
-  const steps = count < budget ? STEPS[fault](process, state, processes) : [];
+  const steps = count < budget ? STEPS[fault](process, state, context) : [];
   return [
     ...steps.map((step) => withShared(state, step, { [fault]: count + 1 })),
     ...(fault === 'loss' ? lateEffectSteps(process, state) : []),

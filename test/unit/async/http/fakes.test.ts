@@ -74,9 +74,10 @@ describe.each(CLIENTS)('a fake responds to %s', (_, post) => {
 
   test.each(['http://HOST', 'https://HOST/'])('at %s', async (form) => {
     const origin = form.replace('HOST', BANK);
-    // The real fetch reads the clock, so the task would also start late.
+    // The real fetch reads the clock, so time would also pass.
     const checked = await checkShop(origin, () => post(new URL('/pay?id=1', origin).href, '30'), {
       lateStart: 0,
+      slowCall: 0,
     });
     expect(checked).toMatchObject({ outcome: 'holds', states: 1, diagnostics: [] });
   });

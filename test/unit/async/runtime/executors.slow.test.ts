@@ -97,7 +97,7 @@ describe.each(FORMS)('timers with %s fakes', (form) => {
       await sleep(20);
       return `${Date.now() - start} ${await cache.get('lock')}`;
     };
-    expect(await valuesOf(form, code)).toEqual(['20 null']);
+    expect(await valuesOf(form, code, { slowCall: 0 })).toEqual(['20 null']);
   });
 });
 

@@ -51,7 +51,7 @@ const WITH_VIRTUAL_SOURCES = `
   class Fake { async ask() { return isRight(3); } }
   const tasks = { ann: async ({ fake }) => { await sleep(3 * 3_600_000); return isRight(3) && (await fake.ask()); } };
   const inTask = (name, world) =>
-    spec(inEveryOrder({ name, world, tasks }), { about: name, faults: { lateStart: 0 }, properties: [invariant('p', ({ ann }) => ann.at === 'running' || ann.result)] });
+    spec(inEveryOrder({ name, world, tasks }), { about: name, faults: { lateStart: 0, slowCall: 0 }, properties: [invariant('p', ({ ann }) => ann.at === 'running' || ann.result)] });
   export const snapshots = inTask('snapshots', { fake: new Fake() });
   export const live = inTask('live', () => ({ fake: new Fake() }));
   const { mutableRole, protocol } = vocabulary();
@@ -61,9 +61,9 @@ const WITH_VIRTUAL_SOURCES = `
     properties: [invariant('p', each('p', ({ seen }) => seen !== false))],
   });`;
 
-/** Those specs would behave differently a second later, which only snapshots and mutable roles report. */
+/** Those specs would behave differently a second later, which only a mutable role reports. */
 const VIRTUAL = {
-  snapshots: 'holds, clock-stands-still',
+  snapshots: 'holds',
   live: 'holds',
   mutable: 'holds, clock-stands-still',
 };
@@ -149,7 +149,7 @@ describe.skipIf(CLOCKS.length === 0)('Temporal.Now', () => {
       };
       const lease = (name, isLive, property) => spec(
         inEveryOrder({ name, world: isLive ? () => ({ store: new Store() }) : { store: new Store() }, tasks: { ann: work(0), bob: work(20_000) } }),
-        { about: 'a lease of 10 s guards 30 s of work', properties: [property] });
+        { about: 'a lease of 10 s guards 30 s of work', faults: { slowCall: 0 }, properties: [property] });
       const alone = invariant('p', ({ store }) => store.inside <= 1);
       export const [snapshots, live] = [lease('snapshots', false, alone), lease('live', true, alone)];
       const agrees = () => now() === Date.now();

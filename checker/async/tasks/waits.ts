@@ -1,0 +1,264 @@
+/**
+ * The rule for time, which both executors share. Time may pass before any reading of the clock. If nothing is under way, that spends
+ * `lateStart`. If a call or its response is, it spends `slowCall`, and lasts at most `longestCall`. Timers fire on time, except in a `pause`.
+ *
+ * No wait skips a timer, so one unit of a budget may last for several waits.
+ */
+
+import { joinNames } from '../../language/values/format.ts';
+import { pluralise } from '../../output/text/numbers.ts';
+import type { PendingTimer } from '../runtime/virtual-timers.ts';
+import { endOfMonthAfter, momentsIn, type Outlook, type WaitEnd } from './moments.ts';
+import { HOUR, passingText } from './time.ts';
+
+/** One unit lasts for this many timers, because an interval never ends. */
+const MAX_TIMERS = 5;
+
+/** A call can be slower than this many rounds of an interval. Later ones would only multiply the states. */
+const MAX_ROUNDS = 3;
+
+export interface PossibleWait<Unit> {
+  readonly kind: WaitEnd['kind'] | 'halfway';
+  readonly time: number;
+  /** Whether it spends another unit of the budget. */
+  readonly isCharged: boolean;
+  /** The unit that the next wait may continue. */
+  readonly unit: Unit | undefined;
+}
+
+/** The part of a budget that is left. */
+export interface Allowance<Unit> {
+  readonly hasBudget: boolean;
+  /** The unit that the previous wait has left. */
+  readonly unit: Unit | undefined;
+  /** Receives the sentence for a pass, if a limit on the timers leaves a wait out. */
+  onLimit(caveat: string): void;
+}
+
+/** The moments that depend on the data of an execution. */
+export interface Lifetimes extends Pick<Outlook, 'expiries' | 'changes'> {
+  /** The ends of the waits in a trace that is replayed. They need not be among those that a search would try. */
+  readonly saved?: readonly number[];
+}
+
+const savedMoments = ({ saved = [] }: Lifetimes, now: number, last: number): readonly WaitEnd[] =>
+  saved.flatMap((time) => (time > now && time <= last ? { kind: 'change', time } : []));
+
+/** A point at which nothing is under way: everything that has begun is waiting. */
+export interface Lull {
+  /** The tasks and requests that have not begun. */
+  readonly absent: readonly string[];
+  readonly now: number;
+  /** The date at the virtual time 0. */
+  readonly origin: number;
+  /** When a timer or a blocked request lets something continue, or Infinity. */
+  readonly next: number;
+}
+
+/** A unit of `lateStart`. It lasts from wait to wait, until one of the absent tasks or requests begins. */
+export interface LateStart {
+  readonly absent: readonly string[];
+  /** How many of its waits have ended at a timer. */
+  readonly timers: number;
+}
+
+export const continues = (unit: LateStart | undefined, { absent }: Lull): unit is LateStart =>
+  unit?.absent.length === absent.length && absent.every((name) => unit.absent.includes(name));
+
+/** The last moment of a lull at which no timer is due. */
+export const endOfLull = ({ now, origin, next }: Lull): number =>
+  Math.min(next - 1, endOfMonthAfter(now, origin));
+
+/** The waits in a lull. A request that begins before an expiry or a timer may extend or restart it, so a wait can also end halfway there. */
+export function lateStartsIn(
+  lull: Lull,
+  { unit, hasBudget, onLimit }: Allowance<LateStart>,
+  lifetimes: Lifetimes = {},
+): readonly PossibleWait<LateStart>[] {
+  const { absent, now, next } = lull;
+  if (next <= now) return [];
+  const isContinued = continues(unit, lull);
+  const isExhausted = isContinued && unit.timers >= MAX_TIMERS && next < Infinity;
+  if (isExhausted) onLimit(MANY_LATE_TIMERS);
+  const limit = next < Infinity ? next : endOfLull(lull);
+  const moments = momentsIn({ now, limit, timers: [next], ...lifetimes });
+  const ends = [...new Set(lifetimes.expiries)].filter((end) => end > now);
+  const halfway = [...ends.filter((end) => end < endOfMonthAfter(now, lull.origin)), next]
+    .map((end) => Math.ceil((now + end) / 2))
+    .filter((time) => time < limit)
+    .sort((a, b) => a - b);
+  return [
+    ...moments.filter(({ kind }) => kind === 'expiry'),
+    ...Array.from(new Set(halfway), (time) => ({ kind: 'halfway', time }) as const),
+    ...moments.filter(({ kind }) => kind !== 'expiry'),
+    ...savedMoments(lifetimes, now, next - 1),
+  ]
+    .map(({ kind, time }): PossibleWait<LateStart> => {
+      if (kind !== 'timer') return { kind, time, isCharged: !isContinued, unit: undefined };
+      const isCharged = !isContinued || isExhausted;
+      return { kind, time, isCharged, unit: { absent, timers: isCharged ? 1 : unit.timers + 1 } };
+    })
+    .filter(({ isCharged }) => hasBudget || !isCharged);
+}
+
+export type RacingTimer = Pick<PendingTimer, 'kind' | 'wait' | 'due' | 'rounds'>;
+
+/** A timer of 1 ms races with calls anyway, and the timeout of a transaction would fail nearly every program that has one. */
+export const canBeOutlasted = ({ kind, wait }: RacingTimer): boolean =>
+  kind !== 'transaction' && wait >= 2;
+
+/** A point at which calls or their responses are under way. */
+export interface Race<Call> {
+  /** The identities of those calls. */
+  readonly calls: readonly Call[];
+  readonly now: number;
+  readonly longestCall: number;
+  /** The timers and other deadlines that a call may outlast. */
+  readonly timers: readonly RacingTimer[];
+  /** When anything else next happens by itself, such as the timer of a driver. Default: never. */
+  readonly next?: number;
+}
+
+/**
+ * A unit of `slowCall`. It lasts until the timers that were pending at first have fired. While no other call is pending, it also lasts for
+ * new timers, so that another task can poll meanwhile, and a retry after a backoff can overtake the first attempt.
+ */
+export interface SlowPeriod<Call> {
+  readonly until: number;
+  /** When its calls have lasted for `longestCall`. */
+  readonly limit: number;
+  readonly calls: readonly Call[];
+  /** How many of its waits have ended at a timer. */
+  readonly waits: number;
+  /** Set once a wait has ended at another moment, which happens only once in a unit. */
+  readonly hasStalled?: true;
+}
+
+/** The calls that a wait makes slow. A response that is merely being overtaken counts only if nothing else is under way. */
+export function slowAmong<Pending extends { readonly call: unknown; readonly isAnswered: boolean }>(
+  underWay: readonly Pending[],
+  period: SlowPeriod<unknown> | undefined,
+): readonly Pending[] {
+  const requests = underWay.filter(({ isAnswered }) => !isAnswered);
+  const isSlow = ({ call, isAnswered }: Pending) => isAnswered && period?.calls.includes(call);
+  return requests[0] ? [...underWay.filter(isSlow), ...requests] : underWay;
+}
+
+/** Whether a unit has been spent on a response, and no time has passed in it yet. */
+export const isUnused = ({ waits, hasStalled }: SlowPeriod<unknown>): boolean =>
+  waits === 0 && !hasStalled;
+
+const isUnderWay = <Call>(period: SlowPeriod<Call>, pending: readonly Call[]): boolean =>
+  period.calls.some((call) => pending.includes(call));
+
+const isPaidFor = <Call>(period: SlowPeriod<Call> | undefined, pending: readonly Call[]): boolean =>
+  period !== undefined && isUnused(period) && isUnderWay(period, pending);
+
+/** The period that begins now for some calls. A call that has been slow before keeps its limit. */
+export function newPeriod<Call>(
+  { calls, now, longestCall }: Pick<Race<Call>, 'calls' | 'now' | 'longestCall'>,
+  previous: SlowPeriod<Call> | undefined,
+): SlowPeriod<Call> {
+  const limit = previous && isUnderWay(previous, calls) ? previous.limit : now + longestCall;
+  return { until: now, limit, calls, waits: 0 };
+}
+
+/**
+ * The waits while calls are under way, shortest first.
+ * @param lifetimesUntil returns undefined if nothing reads the clock next. Only a timer can then make a wait matter.
+ */
+export function slowCallsIn<Call>(
+  race: Race<Call>,
+  allowance: Allowance<SlowPeriod<Call>>,
+  lifetimesUntil: (last: number) => Lifetimes | undefined,
+): readonly PossibleWait<SlowPeriod<Call>>[] {
+  const forTimer = waitForTimer(race, allowance);
+  const longest = longestStallIn(race, allowance);
+  const lifetimes = longest && lifetimesUntil(longest.time);
+  if (!longest || !lifetimes) return forTimer ? [forTimer] : [];
+  const moments = momentsIn({ now: race.now, limit: longest.time, ...lifetimes });
+  const stalls = [
+    // If a timer comes before the limit, the wait for that timer takes its place.
+    ...moments.filter(({ kind, time }) => kind !== 'limit' || time === longest.unit?.limit),
+    ...savedMoments(lifetimes, race.now, longest.time),
+  ].map((moment) => ({ ...longest, ...moment }));
+  return forTimer ? [...stalls, forTimer] : stalls;
+}
+
+function waitForTimer<Call>(
+  race: Race<Call>,
+  { unit, hasBudget, onLimit }: Allowance<SlowPeriod<Call>>,
+): PossibleWait<SlowPeriod<Call>> | undefined {
+  const { calls, now, timers, next = Infinity } = race;
+  const time = Math.min(next, ...timers.map(({ due }) => due));
+  const fresh = newPeriod(race, unit);
+  const candidates = timers.filter((timer) => canBeOutlasted(timer) && timer.due <= fresh.limit);
+  if (time <= now || candidates.length === 0) return undefined;
+  const until = Math.max(
+    ...candidates.flatMap(({ due, rounds = 0 }) => (rounds < MAX_ROUNDS ? due : [])),
+  );
+  const hasSameCalls = unit && calls.every((call) => unit.calls.includes(call));
+  const isPaid = isPaidFor(unit, calls);
+  const coverage = Math.max(unit?.until ?? 0, hasSameCalls ? until : 0);
+  const isCovered = unit && !isPaid && time <= Math.min(unit.limit, coverage);
+  if (isCovered && unit.waits < MAX_TIMERS)
+    return { kind: 'timer', time, isCharged: false, unit: { ...unit, waits: unit.waits + 1 } };
+  if ((hasBudget || isPaid) && time <= until)
+    return { kind: 'timer', time, isCharged: !isPaid, unit: { ...fresh, until, waits: 1 } };
+  if (isCovered && !hasBudget) onLimit(MANY_TIMERS);
+  else if (hasBudget || hasSameCalls) onLimit(MANY_ROUNDS);
+  return undefined;
+}
+
+/** The longest wait of slow calls that ends before the next timer, if there is one. */
+export function longestStallIn<Call>(
+  race: Race<Call>,
+  { unit, hasBudget }: Allowance<SlowPeriod<Call>>,
+): PossibleWait<SlowPeriod<Call>> | undefined {
+  const { calls, now, timers } = race;
+  const isContinued = unit && !unit.hasStalled && isUnderWay(unit, calls);
+  const period = isContinued && !isUnused(unit) ? unit : newPeriod(race, unit);
+  const time = Math.min(period.limit, ...timers.map(({ due }) => due - 1));
+  if (time <= now || !(isContinued || hasBudget)) return undefined;
+  return { kind: 'limit', time, isCharged: !isContinued, unit: { ...period, hasStalled: true } };
+}
+
+/** The period after a call has returned; null if it can have no more waits, so that states merge again. */
+export function withoutCall<Call>(
+  period: SlowPeriod<Call>,
+  call: Call,
+  now: number,
+): SlowPeriod<Call> | null {
+  const calls = period.calls.filter((other) => other !== call);
+  return calls.length === 0 && now >= period.until ? null : { ...period, calls };
+}
+
+/** The lengths of a pause, during which timers may become overdue. An hour comes first. */
+export function pauseLengthsIn(outlook: Omit<Outlook, 'limit'>): readonly number[] {
+  const moments = momentsIn({ ...outlook, limit: outlook.now + HOUR });
+  return [HOUR, ...moments.slice(0, -1).map(({ time }) => time - outlook.now)];
+}
+
+/** @param hasBegun whether an earlier step says that one of them begins, although it has done nothing yet */
+export function lateText(length: number, absent: readonly string[], hasBegun = false): string {
+  const names = joinNames(absent);
+  if (hasBegun) return `${passingText(length)} before the first step of ${names}`;
+  return `${passingText(length)} before ${names} ${absent.length > 1 ? 'begin' : 'begins'}`;
+}
+
+/** @param calls the descriptions of the pending calls */
+export function slowText(length: number, [first, ...others]: readonly string[]): string {
+  const rest = others.length === 0 ? 'is' : `and ${pluralise(others.length, 'other call')} are`;
+  return `${passingText(length)} while ${first} ${rest} pending`;
+}
+
+export const callText = (call: string, isAnswered: boolean): string =>
+  isAnswered ? `the response to ${call}` : call;
+
+export const pauseText = (length: number): string => (length === HOUR ? 'an hour' : `${length} ms`);
+
+const MANY_LATE_TIMERS = `A late start waited for at most ${MAX_TIMERS} timers, so nothing began after a later one.`;
+
+const MANY_TIMERS = `A slow call outlasted at most ${MAX_TIMERS} timers.`;
+
+const MANY_ROUNDS = `A call was slow only during the first ${MAX_ROUNDS} rounds of an interval.`;
