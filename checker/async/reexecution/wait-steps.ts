@@ -345,7 +345,8 @@ export class WaitSteps {
       ...this.#timerSteps.deadlines.map(({ due }) => due - 1),
     );
     const hasTimer = this.#timerSteps.visibleTimers(actor.task).some(({ wait }) => wait > 1);
-    this.#beforeResponse = { ...this.#markSite(step, last), hasTimer };
+    const { site, mark } = this.#markSite(step, last);
+    this.#beforeResponse = { site, mark, hasTimer };
     if (mode.isSlowAfter && last > now) await this.#probeUntil(last);
     return false;
   }
