@@ -7,12 +7,14 @@ import type { EnabledStep } from './enabled-step.ts';
 import type { StepContext } from './step-context.ts';
 import type { Task } from './task.ts';
 
+const START = { isStart: true, label: 'begins' };
+
 export const taskSteps = (context: StepContext): readonly EnabledStep[] =>
   context.tasks.flatMap((task) => [
     ...startSteps(context, task),
     ...task.idleCalls.map((call): EnabledStep => {
       const take = () => task.begin(call);
-      return { actor: { task, call }, kind: 'progress', label: 'begins', take };
+      return { actor: { task, call }, kind: 'progress', ...START, take };
     }),
     ...crashSteps(context, task),
   ]);
@@ -35,10 +37,10 @@ function startSteps(context: StepContext, task: Task): readonly EnabledStep[] {
   if (task.hasStarted) return [];
   const { original } = task.definition;
   if (task.name === original)
-    return [{ actor, kind: 'progress', label: 'begins', take: () => task.begin('') }];
+    return [{ actor, kind: 'progress', ...START, take: () => task.begin('') }];
   if (!context.tasks.some(({ name, hasStarted }) => name === original && hasStarted)) return [];
   const take = retry(() => task, 'is delivered');
-  return [{ actor, kind: 'fault', budget: 'duplication', label: 'begins', take }];
+  return [{ actor, kind: 'fault', budget: 'duplication', ...START, take }];
 }
 
 function crashSteps(context: StepContext, task: Task): readonly EnabledStep[] {

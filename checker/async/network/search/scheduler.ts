@@ -27,12 +27,16 @@ export class NetworkScheduler {
     this.order = new UsualOrder(context);
   }
 
-  reach(): void {
+  /** Returns the step that is forced: it has no alternative, not even one with an extreme random number, and spends no budget. */
+  reach(): EnabledStep | undefined {
     const { execution, ledger, questions } = this.#context;
     if (execution.environment.draws.hasExtreme) ledger.charge('draw');
     this.#faults.update();
     this.#point = questions.length > 0 ? undefined : this.order.reach();
     this.#isOpen = this.#point !== undefined && this.#isNew(this.#point) && this.#hasChoices;
+    if (this.#isOpen && ledger.left > 0) return undefined;
+    const [first, second] = this.steps();
+    return second || first?.budget ? undefined : first;
   }
 
   steps(): readonly EnabledStep[] {
@@ -42,12 +46,6 @@ export class NetworkScheduler {
       const take = () => this.#take(step);
       return { actor, tag, label, kind: this.#kindOf(step), take, ...(budget && { budget }) };
     });
-  }
-
-  /** A step is forced if it has no alternative, not even one with an extreme random number, and spends no budget. */
-  forcedAmong([first, second]: readonly EnabledStep[]): EnabledStep | undefined {
-    const mayDraw = this.#isOpen && this.#context.ledger.left > 0;
-    return second || mayDraw || first?.budget ? undefined : first;
   }
 
   /** Whether a point lies outside the set-up and the repeated heartbeats. */

@@ -56,10 +56,10 @@ export class WaitSurvey {
 
   /** Call it at the end of each execution. */
   async note(execution: Execution, last: Choice | undefined): Promise<void> {
-    const { waits, environment, network } = execution;
+    const { waits, environment } = execution;
     this.#hasTimers ||= waits.hasTimers;
     this.#hasServers = environment.hasServers;
-    if (waits.readings === 0 || network || execution.isImpossible) return;
+    if (waits.readings === 0 || environment.network || execution.isImpossible) return;
     this.#hasReadings = true;
     if (this.#hasTimers || this.#schedules.heldWaits.length === 0) return;
     const { readings } = waits;
