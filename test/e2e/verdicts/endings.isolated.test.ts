@@ -1,13 +1,10 @@
-import { spawn } from 'node:child_process';
 import { writeFileSync } from 'node:fs';
 import { join, resolve } from 'node:path';
 import { describe, expect, test } from 'vitest';
 import {
-  ended,
   folder,
   folderWithSpecs,
   interruptAt,
-  offlineEnv,
   programOf,
   started,
 } from '../../unit/commands/cli/started.ts';
@@ -35,13 +32,6 @@ const PATIENT = { timeout: 240_000 };
 
 const NAMED =
   'counter: action "up" has not returned for 3 seconds. Look for an infinite loop. Press Ctrl-C to stop the check.\n';
-
-test('a closed pipe ends the command as SIGPIPE would: 141', async () => {
-  const args = [resolve('checker/commands/cli/start.mjs'), counting('piped', {}), 'counter'];
-  const child = spawn(process.execPath, args, { cwd: folder, env: offlineEnv() });
-  child.stdout.destroy();
-  expect(await ended(child)).toEqual({ code: 141, out: '', err: '' });
-});
 
 describe('a function of a model that never returns', PATIENT, () => {
   const hanging = counting('hanging', { action: 'while (at === 3)' });
@@ -96,7 +86,7 @@ test('the output of a model goes to standard error, and the report stays JSON', 
   expect(err).toContain('at 5\n');
 });
 
-test('a closed output: 70, without a message', async () => {
+test('a closed pipe ends the command as SIGPIPE would: 141, without a message', async () => {
   const loading = "console.log('begun'); await new Promise((go) => setTimeout(go, 500))";
   const close: Parameters<typeof started>[4] = (child) => child.stdout?.destroy();
   const { code, err } = await started(
@@ -106,7 +96,7 @@ test('a closed output: 70, without a message', async () => {
     folder,
     close,
   );
-  expect({ code, err }).toEqual({ code: 70, err: 'begun\n' });
+  expect({ code, err }).toEqual({ code: 141, err: 'begun\n' });
 });
 
 test.each(['SIGINT', 'SIGTERM'] as const)(
