@@ -141,6 +141,25 @@ test('a pass says that it rests on the probe', async () => {
   expect(reexecution?.caveats).toEqual([expect.stringContaining('were only probed')]);
 });
 
+test('the probe does not repeat an execution for each reading in a step', async () => {
+  let runs = 0;
+  const model = inEveryOrder({
+    name: 'stamps',
+    world: () => ({ store: { async touch() {} } }),
+    tasks: {
+      async ann({ store }) {
+        runs++;
+        await store.touch();
+        Array.from({ length: 500 }, () => Date.now());
+        await store.touch();
+      },
+    },
+  });
+  const { reexecution } = await check(spec(model, { about: 'many readings', properties: [] }));
+  expect(reexecution?.caveats).toEqual([expect.stringContaining('were only probed')]);
+  expect(runs).toBeLessThan(20);
+});
+
 test('the probe loses no outcome of a random program', { tags: ['full'] }, async () => {
   let pruned = 0;
   const misses: string[] = [];

@@ -95,13 +95,16 @@ export class WaitSurvey {
     for (const { last, outcome, readings } of this.#executions) {
       const repeat = async (only?: number) => {
         const probe = mustStop() ? undefined : await this.#probe(last, isUndecided, only);
-        return probe?.outcome === outcome ? probe.behaviour : undefined;
+        return probe?.outcome === outcome ? probe : undefined;
       };
-      const behaviour = await repeat();
-      if (behaviour === undefined) return false;
-      for (let count = NEVER; count < readings && !behaviours.has(behaviour); count++)
-        if ((await repeat(count)) === undefined) return false;
-      behaviours.add(behaviour);
+      const slow = await repeat();
+      if (slow === undefined) return false;
+      if (behaviours.has(slow.behaviour)) continue;
+      behaviours.add(slow.behaviour);
+      const fast = await repeat(NEVER);
+      if (fast === undefined) return false;
+      for (const count of fast.points)
+        if (count < readings && (await repeat(count)) === undefined) return false;
     }
     return true;
   }
@@ -112,7 +115,12 @@ export class WaitSurvey {
    * @param only the number of readings after which time passes, if not after all
    */
   async #probe(last: Choice | undefined, isUndecided: (name: string) => boolean, only?: number) {
-    const isSlowAfter = (readings: number) => readings === (only ?? readings);
+    // The numbers of readings after which time could pass. One step may read the clock thousands of times, as busy waiting does.
+    const points = new Set<number>();
+    const isSlowAfter = (readings: number) => {
+      points.add(readings);
+      return readings === (only ?? readings);
+    };
     for (let attempt = 0; attempt < PROBE_ATTEMPTS; attempt++) {
       let result: { outcome: string; behaviour: string } | undefined;
       let matters = false;
@@ -138,7 +146,7 @@ export class WaitSurvey {
           result = { outcome: await outcomeOf(execution), behaviour: behaviourOf(execution) };
         },
       });
-      if (!(steps instanceof Divergence)) return result;
+      if (!(steps instanceof Divergence)) return result && { ...result, points };
     }
     return undefined;
   }
