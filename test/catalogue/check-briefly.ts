@@ -11,10 +11,7 @@ import type { SpecResults } from '../../checker/output/report/spec-results.ts';
 
 /** The specs whose deep scopes and variants take more than about five CPU seconds. */
 const EXPENSIVE = [
-  'byzantine-generals',
-  'mongo-reconfig',
   'multi-paxos',
-  'object-store-log',
   'paxos',
   'pbft',
   'quorum',
@@ -23,8 +20,6 @@ const EXPENSIVE = [
   'raft-one-server',
   'raft-progress',
   'raft-random-timeouts',
-  'raft-reads',
-  'raft-snapshots',
   'redis-lock',
   'redis-lock-exclusion',
   'redlock',
@@ -40,11 +35,18 @@ const EXPENSIVE = [
   'zyzzyva',
 ];
 
-/** The deep scopes that are searched anyway, so that the engine meets millions of states. */
-const DEEP_SCOPES = [['raft', 'deep']] as const;
-
 /** The specs that are too expensive even in their default scopes. */
-const ONLY_REPLAYED = ['paxos-three-ballots'];
+const ONLY_REPLAYED = [
+  'byzantine-generals',
+  'etcd-raft',
+  'gossip-detector',
+  'mongo-reconfig',
+  'object-store-log',
+  'paxos-three-ballots',
+  'raft-reads',
+  'raft-snapshots',
+  'write-ahead-log',
+];
 
 const REPORT = 'node_modules/.cache/brief-report.json';
 const options = process.argv.slice(2);
@@ -138,5 +140,4 @@ const cheap = listed.specs.map(({ name }) => name).filter((name) => !abridged.in
 compareGuarantees(abridged);
 holds(['check', ...cheap, '--all', '--strict', ...options], 0, 'inherit');
 checkDefaultScopes(EXPENSIVE);
-for (const [name, scope] of DEEP_SCOPES) checkCounts([name], '--scope', scope);
 for (const name of ONLY_REPLAYED) replayVariants(name);

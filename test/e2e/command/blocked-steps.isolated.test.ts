@@ -1,3 +1,4 @@
+// @module-tag full
 // Only the command instruments a model, and so can quote its conditions.
 import { readFileSync } from 'node:fs';
 import { resolve } from 'node:path';

@@ -1,3 +1,4 @@
+// @module-tag full
 import { resolve } from 'node:path';
 import { expect, test } from 'vitest';
 import { programOf, started } from '../../unit/commands/cli/started.ts';

@@ -1,3 +1,4 @@
+// @module-tag full
 /** Generates the pictures of the README and of the page on debugging, and tries that page's breakpoint. Vitest's `-u` rewrites the SVG files. */
 
 import { execFileSync } from 'node:child_process';

@@ -1,3 +1,4 @@
+// @module-tag full
 import { expect, test } from 'vitest';
 import { started } from '../commands/cli/started.ts';
 import { projectOf } from './application.ts';

@@ -1,3 +1,4 @@
+// @module-tag full
 import { Redis } from 'ioredis';
 import { afterAll, expect, onTestFinished, test, vi } from 'vitest';
 import { PREFIX, QUEUE } from '../../../../checker/commands/queue/job.ts';

@@ -1,3 +1,4 @@
+// @module-tag full
 import { expect, test } from 'vitest';
 import { validateXML } from 'xmllint-wasm';
 import { toJUnit } from '../../../../checker/output/ci/junit.ts';

@@ -1,3 +1,4 @@
+// @module-tag full
 import { describe, expect, test } from 'vitest';
 import type { Json } from '../../../../../checker/language/values/canonical.ts';
 import { formatJson } from '../../../../../checker/language/values/format.ts';

@@ -1,3 +1,4 @@
+// @module-tag full
 import { expect, test } from 'vitest';
 import { traceToMermaid } from '../../../../../checker/output/render/formats/mermaid.ts';
 import { committed, golden } from './committed.ts';
