@@ -49,11 +49,14 @@ export function testInitial(
     symmetry.states.imageOf(vector, permutation, image);
     return image.join();
   };
+  const statesUnder = (permutation: number) =>
+    [...new Set(vectors.map((vector) => imageOf(vector, permutation)))].sort().join(' ');
+  const states = statesUnder(0);
+  // The initial states are a constant function, which is equivariant if no permutation changes them.
   const fn: Equivariant<number, string> = {
-    evaluate: (permutation) =>
-      [...new Set(vectors.map((vector) => imageOf(vector, permutation)))].sort().join(' '),
+    evaluate: () => states,
     transformInput: (_, permutation) => permutation,
-    transformResult: (states) => states,
+    transformResult: (_, permutation) => statesUnder(permutation),
     areEqual: (a, b) => a === b,
     locationOf: () => `${name}: initial`,
     formatInput: (permutation) =>

@@ -18,7 +18,7 @@ test.each([
   ['room --variant unlocked', /unlocked\.dot$/],
   ['room --max-depth 1', /^ {2}INCONCLUSIVE/],
   ['room --all', /--update$/],
-  ['--help', /interrupted$/],
+  ['--help', /as by \| head$/],
   ['', /^To check one: npm run check room$/],
 ])('check %s fits 80 columns', async (line, ending) => {
   const lines = stripVTControlCharacters((await check(line, 80)).out)

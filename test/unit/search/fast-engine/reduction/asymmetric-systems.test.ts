@@ -45,7 +45,7 @@ describe('a state-machine model that treats symmetric ids differently is reporte
         votes(start, ids, (state, id) => state.of.get(ids[0] ?? id) === 0 && fair(state, id)),
       ),
     ).toMatchInlineSnapshot(`
-      "votes: action "vote" treats voter-1 and voter-3 differently, which breaks the declared symmetry.
+      "votes: action "vote" treats voter-1 specially, which breaks the declared symmetry.
         input: {of {voter-1: 0, voter-2: 0, voter-3: 1}, winner none}
         result: {of {voter-1: 1, voter-2: 0, voter-3: 1}, winner none}
         renamed (voter-1 is now voter-2, voter-2 is now voter-3, voter-3 is now voter-1): {of {voter-1: 1, voter-2: 0, voter-3: 0}, winner none}
