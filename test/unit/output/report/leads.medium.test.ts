@@ -115,7 +115,24 @@ test.each([
   [{ timed: { synchronous: true } }, true],
   [{ timed: { synchronous: true }, untimed: {} }, false],
 ])('whether the scopes %j leave out late messages: %s', async (scopes, isListed) => {
-  const { code, text } = await checkCommand(greeting(scopes));
+  const { role, protocol, step, send, start } = vocabulary<{ kind: 'hello' }, 'node', 'wait'>();
+  const waiting = role<number>({
+    initial: ({ self }) => step(0, send(self, { kind: 'hello' }), start('wait', 1)),
+    on: { hello: (count) => step(count + 1) },
+    timers: { wait: (count) => step(count + 1) },
+  });
+  const roles = () => ({ node: { count: 1, role: waiting } });
+  const subject = spec(protocol({ name: 'waiting', roles }), {
+    about: 'a message and a timeout',
+    properties: [
+      invariant(
+        'few',
+        each('node', (count) => count < 5),
+      ),
+    ],
+    scopes,
+  });
+  const { code, text } = await checkCommand(subject);
   expect([code, text.includes('late messages')]).toEqual([0, isListed]);
 });
 

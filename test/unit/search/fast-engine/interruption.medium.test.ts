@@ -114,14 +114,18 @@ test(
   },
 );
 
-test(
-  'an interruption does not wait until liveness predicates are evaluated on all states',
+// The larger search is interrupted while it looks for cycles early, so its invariant is undecided too.
+test.each([
+  [500, 'holds'],
+  [10_000, 'undecided'],
+])(
+  'an interruption does not wait until liveness predicates are evaluated on all states after %i choices',
   LONG,
-  async () => {
-    const { configuration, seen } = slow(10_000, 'a liveness predicate');
+  async (many, safety) => {
+    const { configuration, seen } = slow(many, 'a liveness predicate');
     const result = await checkConfiguration(configuration, searching({ signal: seen.signal }));
     expect(result).toMatchObject({ outcome: 'inconclusive', stopped: 'interrupted' });
-    expect(result.properties.map(({ status }) => status)).toEqual(['holds', 'undecided']);
+    expect(result.properties.map(({ status }) => status)).toEqual([safety, 'undecided']);
     // The nearest states are checked for two more seconds.
     expect(seen.runs).toBeLessThan(1000);
   },
