@@ -34,21 +34,6 @@ for (const args of [
 ])
   execFileSync(process.execPath, [TSC, '--noCheck', '-p', ...args], { stdio: 'inherit' });
 
-for (const name of readdirSync(TO, { recursive: true }))
-  if (name.endsWith('.js'))
-    writeFileSync(join(TO, name), indentWithTabs(readFileSync(join(TO, name), 'utf8')));
-
-/** The compiler's indentation of four spaces enlarges the package. Only the space between tokens changes, so templates keep their text. */
-function indentWithTabs(code) {
-  let result = '';
-  let position = 0;
-  for (const { start, end } of tokenizer(code, { ecmaVersion: 'latest', sourceType: 'module' })) {
-    result += code.slice(position, start).replaceAll('    ', '\t') + code.slice(start, end);
-    position = end;
-  }
-  return result + code.slice(position);
-}
-
 /** Matches JavaScript modules, the WebAssembly kernel, the explorer's style sheet, the text of `init --agents` and nested manifests. */
 const isCopied = (name) =>
   /(\.([cm]js|wasm|css)|agents-section\.md|package\.json)$/.test(name) &&
@@ -58,6 +43,25 @@ for (const name of readdirSync(FROM, { recursive: true })) {
   if (!isCopied(name)) continue;
   mkdirSync(dirname(join(TO, name)), { recursive: true });
   cpSync(join(FROM, name), join(TO, name));
+}
+
+for (const name of readdirSync(TO, { recursive: true }))
+  if (/\.m?js$/.test(name))
+    writeFileSync(join(TO, name), compact(readFileSync(join(TO, name), 'utf8')));
+
+/**
+ * Comments, and the compiler's indentation of four spaces, enlarge the package. Only the space between tokens changes, so templates keep
+ * their text.
+ */
+function compact(code) {
+  let result = '';
+  let position = 0;
+  for (const { start, end } of tokenizer(code, { ecmaVersion: 'latest', sourceType: 'module' })) {
+    const space = code.slice(position, start).replaceAll(/\/\*.*?\*\/|\/\/[^\n]*/gs, '');
+    result += space.replaceAll('    ', '\t') + code.slice(start, end);
+    position = end;
+  }
+  return result + code.slice(position);
 }
 
 // The compiler changes the extension of imports in modules, but not in declarations and in what it does not compile.
@@ -165,6 +169,7 @@ async function buildCommonJs(folder) {
     keepNames: true,
     // This bundle repeats the whole package, so its size matters. Short lines keep stack traces readable.
     minifyWhitespace: true,
+    minifySyntax: true,
     lineLimit: 160,
     logLevel: 'error',
     // Node.js 20.15 lacks this function.
