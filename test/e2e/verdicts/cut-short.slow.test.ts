@@ -15,10 +15,13 @@ import type { SearchProgress } from '../../../checker/search/engine/result.ts';
 import { searching } from '../../oracles/reference/agreement.ts';
 import { folder, interruptAt, programOf, started } from '../../unit/commands/cli/started.ts';
 
-const counting = system({
-  name: 'counting',
-  define: () => behaviour({ x: 0 }, { increase: ({ x }) => ({ x: x + 1 }) }),
-});
+/** At 1,024 states, a search looks for cycles by itself. The counters slow down before that, so that they are cut short first. */
+function increase({ x }: { readonly x: number }) {
+  if (x >= 900) Atomics.wait(new Int32Array(new SharedArrayBuffer(4)), 0, 0, 100);
+  return { x: x + 1 };
+}
+
+const counting = system({ name: 'counting', define: () => behaviour({ x: 0 }, { increase }) });
 
 /** Violated after six steps. */
 const countingSpec: Spec = spec(counting, {
@@ -41,8 +44,8 @@ test.each([
   ['time', { limits: { seconds: 4 } }],
   ['memory', { limits: { megabytes: TERABYTE / 2 ** 20 }, ...pastViolation(fillMemory) }],
   ['interrupted', { signal: ctrlC.signal, ...pastViolation(() => ctrlC.abort()) }],
-  ['states', { limits: { states: 1000 } }],
-  ['depth', { limits: { depth: 1000 } }],
+  ['states', { limits: { states: 800 } }],
+  ['depth', { limits: { depth: 800 } }],
 ] as const)(
   'liveness is checked on the states of an endless search (%s)',
   async (stopped, options) => {
@@ -78,7 +81,11 @@ const program = (name: string, predicate: string): string =>
     const counting = system({
       name: 'counting',
       define: () => behaviour({ x: 0 }, {
-        increase: ({ x }) => { if (x === 1000) console.log('begun'); return { x: x + 1 }; },
+        increase: ({ x }) => {
+          if (x === 900) console.log('begun');
+          if (x >= 900) Atomics.wait(new Int32Array(new SharedArrayBuffer(4)), 0, 0, 100);
+          return { x: x + 1 };
+        },
       }),
     });
     const small = formula('small', ({ always }) => always(({ x }) => { ${predicate} }));
@@ -88,7 +95,6 @@ const program = (name: string, predicate: string): string =>
 
 test('after a signal liveness is checked: 130', async () => {
   const endless = program('judged', 'return x < 6;');
-  // With a strategy, liveness is not checked before the signal.
   const args = ['counting', '--strategy=bfs'];
   const { code, out } = await started(args, endless, {}, folder, interruptAt(/begun/));
   expect(code).toBe(130);
