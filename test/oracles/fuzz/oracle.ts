@@ -133,7 +133,7 @@ export class Oracle {
         return false;
       const input = finalInput(run);
       const isPruned = exceededBound(configuration, lastStateOf(run), input.state) !== undefined;
-      if (isPruned && property.kind !== 'invariant' && property.kind !== 'step-invariant')
+      if (isPruned && !['invariant', 'step-invariant', 'refinement'].includes(property.kind))
         return false;
       return reasonOf(property, input) !== undefined;
     });
