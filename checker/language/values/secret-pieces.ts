@@ -6,7 +6,7 @@
 /** The name of the variable for each string that must be hidden. */
 export type SecretStrings = ReadonlyMap<string, string>;
 
-/** The place of a secret, or of a piece of it, in a text. */
+/** The place of a secret, or of a piece of it, in a string. */
 export interface SecretSpan {
   readonly start: number;
   readonly end: number;

@@ -56,7 +56,7 @@ const hexOf = (text: string): string =>
     .map((byte) => byte.toString(16).padStart(2, '0'))
     .join('');
 
-/** The UTF-8 of a text with one character for each byte, as in a header or a search of the wire. */
+/** The UTF-8 of a string with one character for each byte, as in a header or a search of the wire. */
 const latin1Of = (text: string): string =>
   bytesOf(text)
     .map((byte) => String.fromCharCode(byte))
@@ -136,7 +136,7 @@ function withoutCutValue(text: string): string {
   return cut ? `${text.slice(0, cut.start)}$${cut.name}…` : text;
 }
 
-/** The beginning of a value with which a text ends. */
+/** The beginning of a value with which a string ends. */
 function beginningAtEnd(text: string): SecretSpan | undefined {
   for (const [value, name] of spellings) {
     const prefix = value.slice(0, MIN_PREFIX_LENGTH);

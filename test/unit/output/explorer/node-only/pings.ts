@@ -1,4 +1,4 @@
-/** A spec that holds, and whose texts look like HTML. */
+/** A spec that holds, and whose strings look like HTML. */
 
 import {
   each,
