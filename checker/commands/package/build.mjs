@@ -166,10 +166,9 @@ async function buildCommonJs(folder) {
     bundle: true,
     platform: 'node',
     packages: 'external',
+    // This bundle repeats the whole package, so its size matters. The names of functions and short lines keep stack traces readable.
+    minify: true,
     keepNames: true,
-    // This bundle repeats the whole package, so its size matters. Short lines keep stack traces readable.
-    minifyWhitespace: true,
-    minifySyntax: true,
     lineLimit: 160,
     logLevel: 'error',
     // Node.js 20.15 lacks this function.
