@@ -45,11 +45,12 @@ describe.skipIf(chromiumPath === undefined)('the explorer', () => {
     await saveIfMissing(page, 'docs/images/explorer.png');
   });
 
-  test("shows the README's server without its vote", async () => {
-    const [, trace = ''] = /^npm run explore (\S+)/m.exec(pages.get('README.md') ?? '') ?? [];
+  test("shows Raft's server without its vote", async () => {
+    const tour = pages.get('docs/tutorials/a-tour-of-raft.md') ?? '';
+    const [, trace = ''] = /^npm run explore (\S+)/m.exec(tour) ?? [];
     const page = await explored(trace, 5, 8);
     expect(await page.locator('.states').textContent()).toMatch(/votedFor\s*server-1\s*none/);
-    // A README is narrow, and would shrink the text of a wider picture.
+    // A page of the manual is narrow, and would shrink the text of a wider picture.
     await page.setViewportSize({ width: 1040, height: 930 });
     await page.locator('summary', { hasText: 'Watch' }).click();
     await saveIfMissing(page, 'docs/images/explorer-raft.png');
