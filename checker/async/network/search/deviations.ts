@@ -14,10 +14,12 @@ export function deviationsAt(
   const { requests, deliveries } = order;
   const remark = remarkIfFree(point, context, requests.isLate);
   const free = remark ? requests.inTurn(remark) : [];
-  if (!context.ledger.affords('deviation')) return free;
+  // No deviation is cheaper.
+  if (!context.ledger.affords('early')) return free;
+  const early = point.kind === 'idle' ? requests.outOfTurn() : requests.inTurn('early');
   const deviations = [
-    ...(remark || point.kind === 'idle' ? [] : requests.inTurn('early')),
-    ...(point.kind === 'idle' ? [...requests.outOfTurn(), ...requests.postponements()] : []),
+    ...withCost('early', remark ? [] : early),
+    ...(point.kind === 'idle' ? requests.postponements() : []),
     ...(followsDisturbance && deliveries.framing !== 'split' ? [deliveries.frame('split')] : []),
     ...overtakings(point, context, order),
   ];

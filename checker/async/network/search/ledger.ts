@@ -4,15 +4,31 @@ import { sumOf } from '../../../language/collections.ts';
 
 /**
  * - `deviation`: anything that `deviations.ts` lists.
+ * - `early`: the deviation in which a request begins early, or out of turn.
  * - `draw`: an extreme random number.
- * - `variation`: another framing, or the request of another node first.
+ * - `variation`: another framing.
+ * - `reorder`: the request of another node first.
  * - `fault`: a step that spends the budget of a fault, or follows from one.
  * - `harsh`: the choice that a fault is silent, or ends inside a write.
  */
-export type Cost = 'deviation' | 'draw' | 'variation' | 'fault' | 'harsh';
+export type Cost = 'deviation' | 'early' | 'draw' | 'variation' | 'reorder' | 'fault' | 'harsh';
+
+/** A step with one of these costs has the listed ones too. */
+const INCLUDES: Partial<Record<Cost, readonly Cost[]>> = { early: ['deviation'] };
+
+const partsOf = (cost: Cost): readonly Cost[] => [cost, ...(INCLUDES[cost] ?? [])];
+
+export const isDisturbing = (cost: Cost | undefined): boolean =>
+  cost !== undefined && partsOf(cost).some((part) => part === 'fault' || part === 'deviation');
 
 /** How often an execution has had each cost. */
 type Tally = Readonly<Record<Cost, number>>;
+
+function withStep(tally: Tally, cost: Cost | undefined): Tally {
+  const next = { ...tally };
+  for (const part of cost ? partsOf(cost) : []) next[part]++;
+  return next;
+}
 
 /** Each rule returns the preemptions that it takes from an execution, which has `bound` of them. */
 const RULES: readonly ((tally: Tally, bound: number) => number)[] = [
@@ -20,17 +36,17 @@ const RULES: readonly ((tally: Tally, bound: number) => number)[] = [
   ({ deviation }) => deviation,
   // So does the extreme random number.
   ({ draw }) => Math.min(draw, 1),
-  // All variations together take one, but only in an execution with a fault.
-  ({ variation, fault }) => Math.min(variation, fault, 1),
-  // All harsh choices together take one, unless the bound is 0.
-  ({ harsh }, bound) => Math.min(harsh, bound, 1),
+  // One more pays for all harsh choices, unless the bound is 0, and beside a fault for all variations and reordered requests. An early
+  // request pays for reordered ones too. So the declared order of the tasks decides neither the faults nor the orders of requests.
+  ({ harsh, fault, variation, reorder, early }, bound) =>
+    Math.max(Math.min(harsh, bound, 1), Math.min(fault, variation + (early ? 0 : reorder), 1)),
 ];
 
 export class Ledger {
   /** The preemptions that remain. A draw is known only once it has happened, so it may take this below 0. */
   left: number;
   readonly #bound: number;
-  readonly #tally = { deviation: 0, draw: 0, variation: 0, fault: 0, harsh: 0 };
+  #tally: Tally = { deviation: 0, early: 0, draw: 0, variation: 0, reorder: 0, fault: 0, harsh: 0 };
 
   constructor(bound: number) {
     this.left = this.#bound = bound;
@@ -43,7 +59,7 @@ export class Ledger {
   /** The preemptions that one more step with this cost would take. */
   priceOf(cost: Cost | undefined): number {
     if (cost === undefined) return 0;
-    const next = { ...this.#tally, [cost]: this.#tally[cost] + 1 };
+    const next = withStep(this.#tally, cost);
     return sumOf(RULES, (rule) => rule(next, this.#bound) - rule(this.#tally, this.#bound));
   }
 
@@ -54,6 +70,6 @@ export class Ledger {
 
   charge(cost: Cost | undefined): void {
     this.left -= this.priceOf(cost);
-    if (cost !== undefined) this.#tally[cost]++;
+    if (cost !== undefined) this.#tally = withStep(this.#tally, cost);
   }
 }

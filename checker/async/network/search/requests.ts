@@ -3,7 +3,7 @@
 import type { Task } from '../../reexecution/task.ts';
 import { durationText } from '../trace/duration.ts';
 import type { Context } from './context.ts';
-import type { Step } from './step.ts';
+import { type Step, withCost } from './step.ts';
 
 export class Requests {
   /** Whether the next request waits for much longer than usual. */
@@ -31,6 +31,12 @@ export class Requests {
     return this.#context.execution.tasks.flatMap((task) =>
       task.idleCalls.slice(0, 1).map((call) => this.#begin(task, call, remark)),
     );
+  }
+
+  /** Usually the node that was declared first begins. */
+  whenIdle(): readonly Step[] {
+    const steps = this.inTurn();
+    return [...steps.slice(0, 1), ...withCost('reorder', steps.slice(1))];
   }
 
   /** The later requests of each node. */

@@ -7,6 +7,7 @@ import type { EnabledStep } from '../../reexecution/enabled-step.ts';
 import type { Context } from './context.ts';
 import { deviationsAt } from './deviations.ts';
 import { Faults } from './faults.ts';
+import { isDisturbing } from './ledger.ts';
 import { type ChoicePoint, type Step, withCost } from './step.ts';
 import { UsualOrder } from './usual-order.ts';
 
@@ -94,7 +95,7 @@ export class NetworkScheduler {
 
   #take(step: Step): unknown {
     const { ledger, rounds, questions } = this.#context;
-    const isDisturbance = step.cost === 'fault' || step.cost === 'deviation';
+    const isDisturbance = isDisturbing(step.cost);
     if (this.#point) this.#leave(this.#point, isDisturbance);
     else questions.shift();
     ledger.charge(step.cost);

@@ -67,7 +67,8 @@ export type ChoicePoint = Next & {
   readonly isDrained?: boolean;
 };
 
+/** A step that has a cost keeps it. */
 export const withCost = (cost: Cost, steps: readonly Step[]): readonly Step[] =>
-  steps.map((step) => ({ ...step, cost }));
+  steps.map((step) => ({ cost, ...step }));
 
 export const tagOf = (action: string, end: End): string => `${action}:${end.connection}`;

@@ -15,7 +15,12 @@ test.each<[Cost[], number]>([
   [['variation', 'fault', 'variation', 'fault'], 1],
   [['fault', 'variation'], 1],
   [['fault', 'harsh', 'fault', 'harsh'], 1],
-  [['fault', 'harsh', 'variation'], 2],
+  [['fault', 'harsh', 'variation', 'reorder'], 1],
+  [['reorder', 'fault'], 1],
+  [['reorder', 'fault', 'early'], 1],
+  [['reorder', 'fault', 'deviation'], 2],
+  [['variation', 'fault', 'early'], 2],
+  [['early', 'fault', 'harsh', 'early'], 3],
 ])('%j takes %i', (costs, taken) => {
   expect(after(5, costs).left).toBe(5 - taken);
 });
