@@ -41,9 +41,12 @@ function migrated({ revisions, ...search }: Search): Search {
       parameters: { ...ADDED_SETTINGS, ...renamed(parameters) },
       ...(instead && { instead: renamed(instead) }),
     };
+  const ofNodes = 'silentBreaks' in parameters && {
+    parameters: { partition: 0, pause: 0, ...parameters },
+  };
   // Only guided search still has revisions of this kind.
   const live = revisions?.filter((name) => name.startsWith('guided search')) ?? [];
-  return { ...search, ...settings, ...(live[0] && { revisions: live }) };
+  return { ...search, ...settings, ...ofNodes, ...(live[0] && { revisions: live }) };
 }
 
 /** The results of a spec as they must be read. The first format has the figures of its only search beside the properties. */

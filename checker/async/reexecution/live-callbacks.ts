@@ -18,9 +18,13 @@ export class LiveCallbacks {
   #late: Origin | undefined;
   #holding: { readonly origin: Origin; release?: () => void } | undefined;
 
-  /** The callbacks of a crashed task do not run, unless they are part of a call that is arriving late. */
+  /** The callbacks of a crashed task do not run, unless they are part of a call that is arriving late. Those of a paused one wait. */
   run(origin: Origin, callback: () => unknown): unknown {
     if (origin.task.isDown && !isSame(origin, this.#late)) return undefined;
+    if (origin.task.isPaused)
+      return new Promise<void>((resume) => origin.task.whenRunning(resume)).then(() =>
+        this.run(origin, callback),
+      );
     return runAs(origin.task, () => {
       try {
         const result = callback();

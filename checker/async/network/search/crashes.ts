@@ -6,8 +6,11 @@ import { canTear, isPassive, lose } from './breaks.ts';
 import type { Context } from './context.ts';
 import { type Step, tagOf, withCost } from './step.ts';
 
-/** How a crashed node's connections end: as when a process exits, with resets, or not at all, as when a machine fails. */
-type CrashMode = 'exit' | 'reset' | 'silent';
+/**
+ * How a crashed node's connections end: as when a process exits, with resets, or not at all, as when a machine fails. After `silent`, that
+ * reboots at once, and answers with resets. After `off`, it answers nothing until the node restarts.
+ */
+type CrashMode = 'exit' | 'reset' | 'silent' | 'off';
 
 export function crashStep(context: Context, task: Task): Step {
   const take = () => {
@@ -24,16 +27,28 @@ export function noteCrash(context: Context, task: Task): void {
     (end) => end.node === task.name && (end.isEstablished || network.dialled.includes(end)),
   );
   if (task.failures.get('')?.kind === 'uncaught') return void stop(context, ends, 'exit');
-  const step = (mode: CrashMode) => context.step(task.name, mode, () => stop(context, ends, mode));
+  const step = (mode: CrashMode) =>
+    context.step(task.name, mode, () => {
+      if (mode === 'off') switchOff(context, task.name, ends);
+      stop(context, ends, mode);
+    });
   const noticeable = ends.filter(isNoticeable);
-  const mayBeSilent =
-    search.settings.silentBreaks && noticeable.some(({ peer }) => isPassive(peer));
+  const ofMachine = [
+    ...(noticeable.some(({ peer }) => isPassive(peer)) ? [step('silent')] : []),
+    ...(ends.length > 0 || network.hasListened(task.name) ? [step('off')] : []),
+  ];
   context.outages.add(task.name);
   context.ask([
-    step('exit'),
+    { ...step('exit'), isDefault: true },
     ...(noticeable.length > 0 ? [step('reset')] : []),
-    ...withCost('harsh', mayBeSilent ? [step('silent')] : []),
+    ...withCost('harsh', search.settings.silentBreaks ? ofMachine : []),
   ]);
+}
+
+function switchOff({ network, journal }: Context, node: string, ends: readonly End[]): void {
+  network.reachability.switchOff(node);
+  journal.noteMachineOff();
+  for (const end of ends) if (!isNoticeable(end)) end.isCut = end.peer.isCut = true;
 }
 
 /** Each connection has its own fate, so a reply may arrive although an earlier write to another node is lost. */
@@ -56,11 +71,11 @@ function stop(context: Context, ends: readonly End[], mode: CrashMode): void {
 
 function sever({ journal }: Context, end: End, mode: CrashMode): void {
   const { peer } = end;
-  const isSilent = mode === 'silent' && isPassive(peer);
+  const isSilent = mode === 'off' || (mode === 'silent' && isPassive(peer));
   end.isCut = peer.isCut = true;
   end.abandon();
-  if (isSilent) journal.noteSilence(peer.node);
-  else peer.expectReset();
+  if (!isSilent) peer.expectReset();
+  else if (mode === 'silent') journal.noteSilence(peer.node);
 }
 
 /** Whether the fate of a crashed node's end makes a difference to another node. */

@@ -20,6 +20,7 @@ export function deviationsAt(
   const deviations = [
     ...withCost('early', remark ? [] : early),
     ...(point.kind === 'idle' ? requests.postponements() : []),
+    ...(point.kind === 'idle' || followsDisturbance ? [] : order.stalls.ends()),
     ...(followsDisturbance && deliveries.framing !== 'split' ? [deliveries.frame('split')] : []),
     ...overtakings(point, context, order),
   ];

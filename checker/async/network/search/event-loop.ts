@@ -30,7 +30,8 @@ export class EventLoop {
   get owners(): readonly TimerHost[] {
     const { tasks, fakes } = this.#execution;
     const owners: TimerHost[] = [];
-    for (const task of tasks) if (!task.isDown) owners.push({ host: task.host, task });
+    for (const task of tasks)
+      if (!task.isDown && !task.isPaused) owners.push({ host: task.host, task });
     owners.push({ host: fakes.host, task: undefined });
     return owners;
   }
@@ -85,7 +86,8 @@ export class EventLoop {
   }
 
   *#runAll(queue: readonly QueuedCallback[]): Generator<void, boolean> {
-    for (const { task, callback } of queue) if (!task.isDown) yield task.run(callback);
+    for (const { task, callback } of queue)
+      if (!task.isDown) yield task.whenRunning(() => task.run(callback));
     return queue.length > 0;
   }
 

@@ -1,13 +1,17 @@
 /**
  * Decides where faults may strike. A connection may break just before each of its segments, and a node may crash after each of its steps.
  * When nothing is in flight, both may happen to each node that has taken a step since the last such point.
+ * A partition may begin just before a segment that it holds up, and a pause just before a step of its node. Both may when the nodes are idle.
  */
 
+import { isAmong } from '../../../language/spec/faults.ts';
 import type { Task } from '../../reexecution/task.ts';
 import type { End } from '../sockets/tcp.ts';
 import { breakStep, isBreakable } from './breaks.ts';
 import type { Context } from './context.ts';
 import { crashStep } from './crashes.ts';
+import { partitionSteps } from './partitions.ts';
+import { pauseSteps } from './pauses.ts';
 import { type ChoicePoint, type Step, withCost } from './step.ts';
 
 export class Faults {
@@ -23,7 +27,7 @@ export class Faults {
 
   get hasBudget(): boolean {
     const { hasBudget } = this.#context.execution;
-    return hasBudget('disconnect') || hasBudget('crash');
+    return (['disconnect', 'partition', 'pause', 'crash'] as const).some(hasBudget);
   }
 
   /** Call it at each point. */
@@ -38,14 +42,34 @@ export class Faults {
     if (point.isDrained) this.#stepped.clear();
   }
 
-  stepsAt(point: ChoicePoint): readonly Step[] {
+  /** @param usual the step that would come next */
+  stepsAt(point: ChoicePoint, usual: Step | undefined): readonly Step[] {
     const context = this.#context;
     const isNew = (end: End) => end.inbox.length > 0 || this.#offeredAt.get(end) !== end.traffic;
-    return withCost('fault', [
+    const faults = withCost('fault', [
       ...this.#breakable(point).map((end) => breakStep(context, end, isNew(end))),
       ...this.#crashable(point).map((task) => crashStep(context, task)),
       ...this.#ofFakes(point),
     ]);
+    return [...faults, ...withCost('stall', this.#stalls(point, usual))];
+  }
+
+  #stalls(point: ChoicePoint, usual: Step | undefined): readonly Step[] {
+    const context = this.#context;
+    if (point.kind === 'idle')
+      return [...partitionSteps(context), ...pauseSteps(context, context.execution.tasks)];
+    const end = point.kind === 'arrival' ? point.arrival.end : undefined;
+    return [
+      ...(end && end.inbox[0]?.kind !== 'accepted' ? partitionSteps(context, end) : []),
+      ...pauseSteps(context, usual?.actor ? [usual.actor.task] : []),
+    ];
+  }
+
+  #mayCrash(task: Task): boolean {
+    const { execution, search } = this.#context;
+    return (
+      execution.hasBudget('crash') && !task.isDown && isAmong(task.name, search.settings.crashing)
+    );
   }
 
   /** One end of each connection that may break. A call of a fake counts like a segment for the connections of its node. */
@@ -62,19 +86,21 @@ export class Faults {
   }
 
   #crashable({ isDrained }: ChoicePoint): readonly Task[] {
-    const { hasBudget, tasks, current } = this.#context.execution;
+    const { tasks, current } = this.#context.execution;
     const hasStepped = ({ name }: Task) =>
       isDrained ? this.#stepped.has(name) : name === current?.task.name;
-    return hasBudget('crash') ? tasks.filter((task) => !task.isDown && hasStepped(task)) : [];
+    return tasks.filter((task) => this.#mayCrash(task) && hasStepped(task));
   }
 
   /** The next call takes effect and its node crashes, or a call that a crash has left in flight takes effect. */
   #ofFakes(point: ChoicePoint): readonly Step[] {
-    const { fakeSteps, hasBudget } = this.#context.execution;
+    const { fakeSteps } = this.#context.execution;
     const source = point.kind === 'arrival' ? point.arrival.source : undefined;
     return fakeSteps
       .enabled()
       .filter(({ kind }) => kind === 'fault')
-      .filter(({ budget, actor }) => !budget || (actor === source && hasBudget(budget)));
+      .filter(
+        ({ budget, actor }) => !budget || (actor && actor === source && this.#mayCrash(actor.task)),
+      );
   }
 }

@@ -10,11 +10,23 @@ import { sumOf } from '../../../language/collections.ts';
  * - `reorder`: the request of another node first.
  * - `fault`: a step that spends the budget of a fault, or follows from one.
  * - `harsh`: the choice that a fault is silent, or ends inside a write.
+ * - `stall`: a partition or a pause begins.
  */
-export type Cost = 'deviation' | 'early' | 'draw' | 'variation' | 'reorder' | 'fault' | 'harsh';
+export type Cost =
+  | 'deviation'
+  | 'early'
+  | 'draw'
+  | 'variation'
+  | 'reorder'
+  | 'fault'
+  | 'harsh'
+  | 'stall';
 
 /** A step with one of these costs has the listed ones too. */
-const INCLUDES: Partial<Record<Cost, readonly Cost[]>> = { early: ['deviation'] };
+const INCLUDES: Partial<Record<Cost, readonly Cost[]>> = {
+  early: ['deviation'],
+  stall: ['fault', 'harsh'],
+};
 
 const partsOf = (cost: Cost): readonly Cost[] => [cost, ...(INCLUDES[cost] ?? [])];
 
@@ -46,7 +58,16 @@ export class Ledger {
   /** The preemptions that remain. A draw is known only once it has happened, so it may take this below 0. */
   left: number;
   readonly #bound: number;
-  #tally: Tally = { deviation: 0, early: 0, draw: 0, variation: 0, reorder: 0, fault: 0, harsh: 0 };
+  #tally: Tally = {
+    deviation: 0,
+    early: 0,
+    draw: 0,
+    variation: 0,
+    reorder: 0,
+    fault: 0,
+    harsh: 0,
+    stall: 0,
+  };
 
   constructor(bound: number) {
     this.left = this.#bound = bound;

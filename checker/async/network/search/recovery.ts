@@ -68,10 +68,9 @@ export class Recovery {
 
   #runOn(): boolean {
     const { network, clock } = this.#context;
-    const probe = clock.nextProbe?.probeFailsAt;
-    if (probe !== undefined) this.#limit = Math.max(this.#limit, probe + TEN_MINUTES);
+    this.#limit = Math.max(this.#limit, clock.timeouts.lastOfConnections + TEN_MINUTES);
     if (network.time >= this.#limit) return false;
-    const isBusy = network.ends.some(({ inbox }) => inbox.length > 0);
+    const isBusy = network.ends.some(({ inbox, isBlocked }) => inbox.length > 0 && !isBlocked);
     const next = Math.max(isBusy ? 0 : (clock.next?.due ?? Infinity), network.time + INTERVAL);
     this.#order.runUntil(Math.min(next, this.#limit));
     return true;

@@ -18,6 +18,10 @@ export class Requests {
     return this.#context.execution.tasks.some(({ idleCalls }) => idleCalls.length > 0);
   }
 
+  get #awake(): readonly Task[] {
+    return this.#context.execution.tasks.filter(({ isPaused }) => !isPaused);
+  }
+
   start(task: Task): Step {
     const take = () => {
       this.#context.journal.beginRound();
@@ -28,7 +32,7 @@ export class Requests {
 
   /** The next request of each node. */
   inTurn(remark?: string): readonly Step[] {
-    return this.#context.execution.tasks.flatMap((task) =>
+    return this.#awake.flatMap((task) =>
       task.idleCalls.slice(0, 1).map((call) => this.#begin(task, call, remark)),
     );
   }
@@ -41,7 +45,7 @@ export class Requests {
 
   /** The later requests of each node. */
   outOfTurn(): readonly Step[] {
-    return this.#context.execution.tasks.flatMap((task) =>
+    return this.#awake.flatMap((task) =>
       task.idleCalls.slice(1).map((call) => this.#begin(task, call, 'out of turn')),
     );
   }

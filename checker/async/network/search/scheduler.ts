@@ -43,9 +43,17 @@ export class NetworkScheduler {
   steps(): readonly EnabledStep[] {
     const steps = this.#point ? this.#stepsAt(this.#point) : (this.#context.questions[0] ?? []);
     return steps.map((step) => {
-      const { actor, tag = '', label = '', budget } = step;
+      const { actor, tag = '', label = '', budget, isDefault = false } = step;
       const take = () => this.#take(step);
-      return { actor, tag, label, kind: this.#kindOf(step), take, ...(budget && { budget }) };
+      return {
+        actor,
+        tag,
+        label,
+        isDefault,
+        kind: this.#kindOf(step),
+        take,
+        ...(budget && { budget }),
+      };
     });
   }
 
@@ -58,13 +66,14 @@ export class NetworkScheduler {
   /** Whether any point could still offer more than the usual step. */
   get #hasChoices(): boolean {
     const { execution, ledger, phase } = this.#context;
-    const { delays, deliveries, requests } = this.order;
+    const { delays, deliveries, requests, stalls } = this.order;
     return (
       phase === 'requests' &&
       (ledger.left > 0 ||
         this.#faults.hasBudget ||
         requests.hasMore ||
         delays.held.length > 0 ||
+        stalls.isActive ||
         deliveries.framing === 'split' ||
         execution.tasks.some(({ isDown }) => isDown) ||
         execution.fakeSteps.enabled().length > 0)
@@ -78,18 +87,21 @@ export class NetworkScheduler {
     const releases = overtaken
       .filter((arrival) => point.kind !== 'release' || arrival !== point.delayed)
       .map((arrival) => order.delays.releases(arrival));
-    const events = [order.stepsAt(point), ...releases];
+    const usual = order.stepsAt(point);
+    // The order of the requests and the end of a stall is the essence of that fault, so it is no variation.
+    const isStalled = point.kind === 'idle' && order.stalls.isActive;
+    const events = [...(isStalled ? usual.map((step) => [step]) : [usual]), ...releases];
     return [
       ...events.flatMap((steps) => steps.slice(0, 1)),
       ...events.flatMap((steps) => withCost('variation', steps.slice(1))),
       ...(this.#isOpen ? deviationsAt(point, context, order, this.#followsDisturbance) : []),
-      ...(this.#isOpen ? this.#faults.stepsAt(point) : []),
+      ...(this.#isOpen ? this.#faults.stepsAt(point, usual[0]) : []),
     ].filter(({ cost }) => context.ledger.affords(cost));
   }
 
   /** The search tries a `choice` sooner than the other kinds. A harsh one only varies a fault that is late in its queue already. */
   #kindOf({ cost }: Step): EnabledStep['kind'] {
-    if (cost === 'fault') return 'fault';
+    if (cost === 'fault' || cost === 'stall') return 'fault';
     return cost !== 'harsh' && this.#context.ledger.priceOf(cost) > 0 ? 'deferral' : 'choice';
   }
 

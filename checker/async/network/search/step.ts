@@ -16,6 +16,8 @@ export interface Step {
   /** Undefined if it is free in every execution. */
   readonly cost?: Cost;
   readonly budget?: LiveFault;
+  /** See `EnabledStep`. */
+  readonly isDefault?: boolean;
   /** Set if it begins a round of traffic, as a timer does. */
   readonly round?: TimerRound;
   take(): unknown;
@@ -57,7 +59,7 @@ type Next =
   | { readonly kind: 'alarm'; readonly alarm: Alarm; readonly arrival?: Arrival | undefined }
   /** A delay ends, because no more time may pass. */
   | { readonly kind: 'release'; readonly delayed: Arrival }
-  /** The nodes are idle, so a request begins. */
+  /** The nodes are idle, so a request begins, or a stall ends. */
   | { readonly kind: 'idle' }
   | { readonly kind: 'end'; readonly time: number }
   | { readonly kind: 'nothing' };

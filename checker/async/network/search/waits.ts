@@ -18,6 +18,7 @@ interface Wait {
 export const WAITS = {
   idle: { least: 10_000, most: QUIET, steps: 200 },
   delay: { least: QUIET, most: TEN_MINUTES, steps: 200 },
+  stall: { least: 10_000, most: TEN_MINUTES, steps: 200 },
   lateRequest: { least: QUIET, most: HOUR, steps: 200 },
   unfinishedRequest: { least: TEN_MINUTES, most: 24 * HOUR, steps: 2000 },
 } satisfies Record<string, Wait>;

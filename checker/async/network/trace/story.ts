@@ -21,7 +21,7 @@ export function storyOf(journal: Journal, { tasks }: Execution, first: StateJson
   const writer = new StoryWriter(initial);
   for (const line of lines)
     writer.add({ ...line, text: redactProse(line.text), state: withoutSecrets(line.state) });
-  const { steps, silentStep } = writer;
+  const { steps, remedy } = writer;
   const causes = tasks.flatMap(({ failures }) =>
     [...failures.values()].flatMap(({ error }) => {
       const { cause } = Object(error);
@@ -39,7 +39,7 @@ export function storyOf(journal: Journal, { tasks }: Execution, first: StateJson
     messages: steps.map(({ transition: _, state: __, ...messages }) => messages),
     pending: heartbeats > 0 ? [{ task: '', text: omitted }] : [],
     notes: [...new Set(causes)],
-    remedy: silentStep === undefined ? undefined : silenceRemedy(silentStep),
+    remedy,
   };
 }
 
@@ -49,8 +49,8 @@ const withoutSecrets = (state: StateJson): StateJson =>
 
 class StoryWriter {
   readonly steps: Step[] = [];
-  /** The number of the first step with a fault of which a node is not told. */
-  silentStep: number | undefined;
+  /** For the first fault of which a node is not told. */
+  remedy: string | undefined;
   /** The number of the step that has sent each write. */
   readonly #sentAt = new Map<Message, number>();
   #state: StateJson;
@@ -76,7 +76,8 @@ class StoryWriter {
       sent: sent.map(envelopeOf),
       ...(lost.length > 0 && { lost: lost.flatMap((message) => this.#loss(message)) }),
     });
-    if (silent.length > 0) this.silentStep ??= this.steps.length;
+    if (silent.length > 0 || line.isMachineOff)
+      this.remedy ??= silenceRemedy(this.steps.length, line);
   }
 
   #push(step: Step): void {
@@ -118,7 +119,6 @@ const EVENTS: Readonly<Record<Message['kind'], (peer: string) => string>> = {
   data: (peer) => `has an open WebSocket to ${peer}`,
   end: (peer) => `sees ${peer} end the connection`,
   reset: (peer) => `finds its connection to ${peer} reset`,
-  timeout: (peer) => `gets no answer from ${peer}`,
 };
 
 /** The log appends the end of a request, or an uncaught error, to the text of a line. */
@@ -144,6 +144,7 @@ function remarkOn(line: Line): string {
     last && framing === 'split' && 'one byte at a time',
     last && framing === 'shifted' && 'in two reads',
     remark,
+    line.isMachineOff && 'its machine answers nothing',
     silent.length > 0 && `${joinNames(silent)} ${silent.length > 1 ? 'are' : 'is'} not told`,
     ...(isTextShown ? [] : diallingIn(line)),
     !isTextShown && text.replace(/^(restarts)?(, )?/, ''),
@@ -152,5 +153,9 @@ function remarkOn(line: Line): string {
     .join(', ');
 }
 
-const silenceRemedy = (step: number): string =>
-  `This needs the silent break of step ${step}, which only a write or a keep-alive reveals. If you assume that every break is reported, write this in inEveryOrder:\n  network: { silentBreaks: false },`;
+const silenceRemedy = (step: number, { isMachineOff }: Line): string =>
+  `${
+    isMachineOff
+      ? `This needs the dead machine of step ${step}, which only a timeout reveals. If you assume that every crash and break is reported`
+      : `This needs the silent break of step ${step}, which only a write or a keep-alive reveals. If you assume that every break is reported`
+  }, write this in inEveryOrder:\n  network: { silentBreaks: false },`;

@@ -1,0 +1,71 @@
+/**
+ * A stall is a fault that lasts: a partition, a pause, or a dead machine that will restart. Like a request, its end comes when the nodes
+ * are idle, or earlier as a deviation.
+ */
+
+import { canRestart, restartStep } from './arrivals.ts';
+import type { Context } from './context.ts';
+import { healStep } from './partitions.ts';
+import { resumeStep } from './pauses.ts';
+import type { Step } from './step.ts';
+import { QUIET, WAITS } from './waits.ts';
+
+export class Stalls {
+  readonly #context: Context;
+  /** The time until which the execution has chosen to wait, so that its writes time out. */
+  #prolongedTo: number | undefined;
+
+  constructor(context: Context) {
+    this.#context = context;
+  }
+
+  get isActive(): boolean {
+    return this.#context.ledger.has('fault') && this.ends().length > 0;
+  }
+
+  /** The steps that heal the partition, resume a node, or restart a dead machine. */
+  ends(): readonly Step[] {
+    const context = this.#context;
+    const { execution, network } = context;
+    const { reachability } = network;
+    const dead = execution.tasks.filter(({ name }) => reachability.isDead(name));
+    return [
+      ...(reachability.isPartitioned ? [healStep(context)] : []),
+      ...execution.tasks.filter((task) => task.isPaused).map((task) => resumeStep(context, task)),
+      ...dead.filter((task) => canRestart(context, task)).map((task) => restartStep(context, task)),
+    ].map((step) => ({
+      ...step,
+      take: () => {
+        this.#prolongedTo &&= network.time;
+        context.disturb();
+        return step.take();
+      },
+    }));
+  }
+
+  /** When the nodes count as idle. A waiting write keeps half of its time, so that it can still arrive after the next request. */
+  get idleAt(): number {
+    const { lull } = this.#context;
+    const half = (Math.min(...this.#writeTimeouts) - lull.since) / 2;
+    const usual = Math.min(lull.endOf(WAITS.stall), lull.since + Math.max(QUIET, Math.floor(half)));
+    return Math.max(usual, this.#prolongedTo ?? 0);
+  }
+
+  /** The step after which a stall lasts until its writes have timed out. Beside busy heartbeats, that would take too many steps. */
+  prolongations(): readonly Step[] {
+    const { lull, network } = this.#context;
+    const isQuiet = lull.steps < WAITS.stall.steps && network.time - lull.since >= QUIET;
+    const timeouts = this.#writeTimeouts;
+    if (!isQuiet || timeouts.length === 0 || this.#prolongedTo !== undefined) return [];
+    const take = () => {
+      this.#prolongedTo = Math.max(...timeouts) + QUIET;
+    };
+    return [{ tag: 'wait:timeouts', take }];
+  }
+
+  get #writeTimeouts(): readonly number[] {
+    return this.#context.clock.timeouts.waiting.flatMap((end) =>
+      end.isEstablished ? end.timesOutAt : [],
+    );
+  }
+}
