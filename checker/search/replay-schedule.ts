@@ -60,10 +60,13 @@ export async function replaySchedule(
   return { verdict: 'differs', location: 'property', differences, current: trace, isOutdated };
 }
 
-/** A schedule without its timers. Older ones also lack the suffix for equal statements, and some ordinary exits of crashed nodes. */
+/**
+ * A schedule without its timers. Older ones also lack the choice of full waits, the suffix for equal statements, and some ordinary exits of
+ * crashed nodes.
+ */
 const essentials = (schedule: Trace['schedule']) =>
   schedule
-    ?.filter((key) => !/^wait$|:exit$|:timer(#\d+)?$/.test(key))
+    ?.filter((key) => !/^wait(:full)?$|:exit$|:timer(#\d+)?$/.test(key))
     .map((key) => key.replace(/:by-age$/, ''));
 
 export const isSameSchedule = (left: Trace['schedule'], right: Trace['schedule']): boolean =>

@@ -1,6 +1,7 @@
 /** Converts live fakes and the contents of real servers to canonical JSON, for traces and for comparing the outcomes of executions. */
 
 import { fromKeys, getOrCreate } from '../../language/collections.ts';
+import { isObject } from '../../language/validators.ts';
 import { canonicalJson, type Json } from '../../language/values/canonical.ts';
 import { detailsOf } from '../servers/server-data.ts';
 import { messageOf } from '../tasks/status.ts';
@@ -14,6 +15,31 @@ export function dataOrName(value: unknown, classes?: Set<object>): unknown {
   } catch {
     return `[${Object(value).constructor?.name ?? 'object'}]`;
   }
+}
+
+/** Returns `previous`, an earlier result of `dataOrName`, if the value still equals it. That is much faster than another copy. */
+export function updatedData(value: unknown, previous: unknown, classes: Set<object>): unknown {
+  try {
+    if (equalsCopy(value, previous)) return previous;
+  } catch {
+    // A getter has thrown, which the copy handles.
+  }
+  return dataOrName(value, classes);
+}
+
+/** Only plain data can equal its copy. */
+function equalsCopy(value: unknown, copy: unknown): boolean {
+  if (!isObject(value) || !isObject(copy)) return Object.is(value, copy);
+  const prototype = Object.getPrototypeOf(value);
+  if (prototype !== Object.prototype && prototype !== Array.prototype) return false;
+  const [names, copied] = [Object.keys(value), Object.keys(copy)];
+  const isEqual = (name: string) => equalsCopy(Reflect.get(value, name), Reflect.get(copy, name));
+  return (
+    Object.getPrototypeOf(copy) === prototype &&
+    names.length === copied.length &&
+    (!Array.isArray(value) || isEqual('length')) &&
+    names.every((name, index) => name === copied[index] && isEqual(name))
+  );
 }
 
 export const valueText = (value: unknown): string => {

@@ -55,7 +55,7 @@ const RULES: readonly ((tally: Tally, bound: number) => number)[] = [
 ];
 
 export class Ledger {
-  /** The preemptions that remain. A draw is known only once it has happened, so it may take this below 0. */
+  /** The preemptions that remain. */
   left: number;
   readonly #bound: number;
   #tally: Tally = {
@@ -85,8 +85,13 @@ export class Ledger {
   }
 
   affords(cost: Cost | undefined): boolean {
-    // Below 0, the search itself prunes a variation. It stays listed, because that makes its point a part of the schedule.
-    return this.left > 0 || this.priceOf(cost) === 0 || (this.left < 0 && cost === 'variation');
+    return this.left > 0 || this.priceOf(cost) === 0;
+  }
+
+  /** The deviations of the execution after one more step with this cost. What a bound of 0 allows is no deviation. */
+  deviationsAfter(cost: Cost | undefined): number {
+    const next = withStep(this.#tally, cost);
+    return sumOf(RULES, (rule) => rule(next, 0));
   }
 
   charge(cost: Cost | undefined): void {

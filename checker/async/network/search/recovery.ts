@@ -9,7 +9,7 @@ import type { Verdict } from '../../reexecution/network-hooks.ts';
 import { durationText } from '../trace/duration.ts';
 import type { Context } from './context.ts';
 import type { UsualOrder } from './usual-order.ts';
-import { TEN_MINUTES } from './waits.ts';
+import { QUIET, TEN_MINUTES } from './waits.ts';
 
 /** The least time between two evaluations. */
 const INTERVAL = 1000;
@@ -45,14 +45,16 @@ export class Recovery {
           verdict.name === NO_HANG ? this.#explain(verdict) : verdict,
         );
       this.#first = { verdicts, lines: journal.length };
-      this.#limit = network.time + TEN_MINUTES;
+      // After short waits, the search repeats a failure with full ones.
+      this.#limit = network.time + (lull.waits === 'short' ? QUIET : TEN_MINUTES);
     }
     for (const { name } of this.#first.verdicts)
       if (!named(verdicts, name)) getOrCreate(this.#heldAt, name, () => network.time);
     if (isFailing && this.#runOn()) return undefined;
     if (isFailing || hasDeadline)
       return this.#final(verdicts, this.#first).map((verdict) => this.#explain(verdict));
-    search.longestRecovery = Math.max(search.longestRecovery, network.time - lull.since);
+    if (lull.waits !== 'short')
+      search.longestRecovery = Math.max(search.longestRecovery, network.time - lull.since);
     return verdicts;
   }
 

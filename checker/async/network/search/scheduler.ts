@@ -17,6 +17,8 @@ export class NetworkScheduler {
   readonly #faults: Faults;
   /** Undefined while a question is open. */
   #point: ChoicePoint | undefined;
+  /** The point that follows the question about waits. */
+  #postponed: ChoicePoint | undefined;
   /** Whether the present point offers faults and deviations. */
   #isOpen = false;
   /** Whether the last step, apart from answers, was a fault or a deviation. */
@@ -33,7 +35,7 @@ export class NetworkScheduler {
     const { execution, ledger, questions } = this.#context;
     if (execution.environment.draws.hasExtreme) ledger.charge('draw');
     this.#faults.update();
-    this.#point = questions.length > 0 ? undefined : this.order.reach();
+    this.#point = questions.length > 0 ? undefined : this.#nextPoint();
     this.#isOpen = this.#point !== undefined && this.#isNew(this.#point) && this.#hasChoices;
     if (this.#isOpen && ledger.left > 0) return undefined;
     const [first, second] = this.steps();
@@ -44,17 +46,20 @@ export class NetworkScheduler {
     const steps = this.#point ? this.#stepsAt(this.#point) : (this.#context.questions[0] ?? []);
     return steps.map((step) => {
       const { actor, tag = '', label = '', budget, isDefault = false } = step;
+      const [kind, level] = [this.#kindOf(step), this.#context.levelAfter(step)];
       const take = () => this.#take(step);
-      return {
-        actor,
-        tag,
-        label,
-        isDefault,
-        kind: this.#kindOf(step),
-        take,
-        ...(budget && { budget }),
-      };
+      return { actor, tag, label, kind, level, isDefault, take, ...(budget && { budget }) };
     });
+  }
+
+  /** Where a wait could first be short, it asks about that instead, and returns undefined. */
+  #nextPoint(): ChoicePoint | undefined {
+    const { lull, phase } = this.#context;
+    const point = this.#postponed ?? this.order.reach();
+    const isWaiting = point.kind === 'alarm' && point.isDrained && phase !== 'recovery';
+    this.#postponed = isWaiting && !lull.waits && lull.isLongEnough ? point : undefined;
+    if (this.#postponed === undefined) return point;
+    return void this.#context.ask([lull.choose('short'), lull.choose('full')]);
   }
 
   /** Whether a point lies outside the set-up and the repeated heartbeats. */

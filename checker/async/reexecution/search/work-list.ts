@@ -1,0 +1,68 @@
+/** Orders the schedules that are still to be tried: by their level if they are on a network, then by their cost, and then by their age. */
+
+import { getOrCreate, sumOf } from '../../../language/collections.ts';
+import type { SearchLevel } from '../../../search/engine/result.ts';
+
+interface Ordered {
+  readonly level?: SearchLevel | undefined;
+  readonly cost: number;
+}
+
+/** The entries that only their age tells apart. */
+interface Group<Entry> extends SearchLevel {
+  readonly cost: number;
+  readonly entries: Set<Entry>;
+}
+
+const FIRST_LEVEL: SearchLevel = { deviations: 0, waits: 'short' };
+
+const isFull = ({ waits }: SearchLevel): number => Number(waits === 'full');
+
+/** Undefined for the first level. */
+export function levelBefore({ deviations, waits }: SearchLevel): SearchLevel | undefined {
+  if (waits === 'full') return { deviations, waits: 'short' };
+  return deviations > 0 ? { deviations: deviations - 1, waits: 'full' } : undefined;
+}
+
+export class WorkList<Entry> {
+  /** No group is empty. */
+  readonly #groups = new Map<string, Group<Entry>>();
+
+  get size(): number {
+    return sumOf([...this.#groups.values()], ({ entries }) => entries.size);
+  }
+
+  /** Infinity if the list is empty. */
+  get lowestCost(): number {
+    return Math.min(...Array.from(this.#groups.values(), ({ cost }) => cost));
+  }
+
+  /** The level of the next entry. */
+  get level(): SearchLevel | undefined {
+    const [, group] = this.#first ?? [];
+    return group && { deviations: group.deviations, waits: group.waits };
+  }
+
+  get #first(): readonly [string, Group<Entry>] | undefined {
+    return [...this.#groups].sort(
+      ([, a], [, b]) => a.deviations - b.deviations || isFull(a) - isFull(b) || a.cost - b.cost,
+    )[0];
+  }
+
+  add(entry: Entry, { level = FIRST_LEVEL, cost }: Ordered): void {
+    const key = `${level.deviations} ${level.waits} ${cost}`;
+    const create = () => ({ ...level, cost, entries: new Set<Entry>() });
+    getOrCreate(this.#groups, key, create).entries.add(entry);
+  }
+
+  /** Removes the next entry. */
+  take(): Entry | undefined {
+    const [key = '', group] = this.#first ?? [];
+    for (const entry of group?.entries ?? []) {
+      group?.entries.delete(entry);
+      if (group?.entries.size === 0) this.#groups.delete(key);
+      return entry;
+    }
+    return undefined;
+  }
+}

@@ -1,0 +1,275 @@
+// The order of the search on a network: levels of deviations, each with short waits first.
+import net from 'node:net';
+import { describe, expect, test } from 'vitest';
+import { ProgressDisplay } from '../../../../checker/commands/cli/progress.ts';
+import { check } from '../../../../checker/commands/library/check.ts';
+import { atEnd, inEveryOrder, invariant, spec } from '../../../../checker/index.ts';
+import { progressNotes } from '../../../../checker/output/report/outcome.ts';
+import type { LevelProgress } from '../../../../checker/search/engine/result.ts';
+import { Counter } from '../reexecution/counter.ts';
+import { checkNodes, ignore, outcomesOf, PORT, SERVER, specOf } from './support.ts';
+
+const dial = (host = SERVER) => net.connect(PORT, host).on('error', ignore).resume();
+
+const serve = (onData: (text: string) => unknown = ignore) =>
+  net
+    .createServer((socket) => socket.on('error', ignore).on('data', (bytes) => onData(`${bytes}`)))
+    .listen(PORT);
+
+/** Calls `onTick` with the number of each tick. Nothing else shows how many there have been. They end, to keep the tests quick. */
+function tick(onTick: (count: number) => unknown, last = 320): void {
+  let count = 0;
+  const timer = setInterval(() => {
+    onTick(++count);
+    if (count === last) clearInterval(timer);
+  }, 30);
+}
+
+const NONE = { preemptions: 0 };
+
+describe('levels', () => {
+  test('all faults come before the first deviation', async () => {
+    let [breaks, isEarly] = [0, false];
+    const client = () => {
+      [breaks, isEarly] = [0, false];
+      for (const socket of [dial(), dial()]) socket.on('close', () => breaks++);
+      let hasFirst = false;
+      return {
+        first() {
+          hasFirst = true;
+        },
+        second() {
+          isEarly = !hasFirst;
+        },
+      };
+    };
+    const set = { disconnect: 2, silentBreaks: false };
+    const seen = new Set<number>();
+    const isInTurn = () => !isEarly && Boolean(seen.add(breaks));
+    const { verdict } = await checkNodes({ server: () => serve(), client }, isInTurn, set);
+    expect([verdict, ...seen]).toEqual(['VIOLATED', 0, 1, 2]);
+  });
+
+  test('an extreme random number shares the preemptions with a silent break', async () => {
+    let [isRare, isBroken, isTold] = [false, false, false];
+    const server = () =>
+      serve().on('connection', (socket) => socket.on('close', () => (isBroken = true)));
+    const client = () => {
+      [isRare, isBroken, isTold] = [false, false, false];
+      dial().on('close', () => (isTold = true));
+      return {
+        draw() {
+          isRare = Math.random() < 0.001;
+        },
+      };
+    };
+    const hasBoth = () => isRare && isBroken && !isTold;
+    const outcomes = (preemptions: number) =>
+      outcomesOf({ server, client }, hasBoth, { disconnect: 1, preemptions });
+    expect([await outcomes(1), await outcomes(2)]).toEqual([['false'], ['false', 'true']]);
+  });
+
+  test('nodes that share an observer are not told apart by their inputs alone', async () => {
+    let order = '';
+    const listener = (name: string) => () => void serve(() => (order += name));
+    const c = () => {
+      order = '';
+      const sockets = [dial('a.invalid'), dial('b.invalid')];
+      return { go: () => void sockets.map((socket) => socket.write('x')) };
+    };
+    const tasks = { a: listener('a'), b: listener('b'), c };
+    expect(await outcomesOf(tasks, () => order)).toEqual(['ab', 'ba']);
+  });
+});
+
+describe('short waits', () => {
+  let ticks = 0;
+  const ticking = {
+    server: () => void (serve() && tick((count) => (ticks = count))),
+    client: () => dial() && { go: ignore },
+  };
+
+  test('come first, and are repeated with full ones', async () => {
+    expect(await outcomesOf(ticking, () => ticks > 300, NONE)).toEqual(['false', 'true']);
+  });
+
+  test('an unfinished search names its last level', async () => {
+    const result = await check(
+      specOf(ticking, () => true),
+      { limits: { states: 4 } },
+    );
+    expect(progressNotes(result)).toEqual([
+      'Every execution within the bounds that has no deviation was run, but only with short waits beside fast heartbeats.',
+    ]);
+  });
+
+  test('do not decide a pass', async () => {
+    const { verdict } = await checkNodes(ticking, () => ticks < 300, { ...NONE, settle: 0 });
+    expect(verdict).toBe('VIOLATED');
+  });
+
+  test('are not blamed on a request that needs a longer set-up', async () => {
+    let isReady = false;
+    const model = inEveryOrder({
+      name: 'slow-election',
+      network: true,
+      tasks: {
+        server: () => void (serve() && tick((count) => (isReady = count > 90), 100)),
+        client() {
+          const seen = { isRefused: false };
+          const ask = () => {
+            seen.isRefused = !isReady;
+            if (!isReady) throw new Error('There is no leader.');
+          };
+          return dial() && { seen, ask };
+        },
+      },
+    });
+    const about = 'an election';
+    for (const checked of [
+      spec(model, {
+        about,
+        properties: [invariant('served', ({ client }) => !client.seen?.isRefused)],
+      }),
+      spec(model, {
+        about,
+        properties: [atEnd('served', ({ client }) => !client.seen?.isRefused)],
+      }),
+    ]) {
+      const result = await check(checked, { set: { ...NONE, disconnect: 1, settle: 0 } });
+      expect([result.verdict, result.diagnostics]).toEqual(['HOLDS', []]);
+    }
+  });
+});
+
+describe('the counterexample of short waits', () => {
+  let text = '';
+  const lossy = {
+    server() {
+      text = '';
+      serve((more) => (text += more));
+      tick(ignore);
+    },
+    client() {
+      const socket = dial();
+      return { a: () => void socket.write('a'), b: () => void socket.write('b') };
+    },
+  };
+
+  test('has full waits if an atEnd fails, which are also those of an older schedule', async () => {
+    const checked = specOf(lossy, () => text !== 'a');
+    const set = { ...NONE, disconnect: 1, settle: 0 };
+    const { counterexample, reexecution } = await check(checked, { set });
+    const schedule = counterexample?.trace.schedule ?? [];
+    expect(schedule).toContain('wait:full');
+    // The usual order with full waits is still to be tried.
+    expect(reexecution?.completedCost).toBe(-1);
+    const older = schedule.filter((key) => key !== 'wait:full');
+    const replay = await check(checked, { set, schedule: older });
+    expect(replay.counterexample?.text).toBe(counterexample?.text);
+  });
+
+  test('keeps them if an invariant fails after a fault', async () => {
+    let isClosed = false;
+    const client = () => {
+      isClosed = false;
+      dial().on('close', () => (isClosed = true));
+      return { go: ignore };
+    };
+    const checked = spec(
+      inEveryOrder({ name: 'open', network: true, tasks: { ...lossy, client } }),
+      {
+        about: 'a connection',
+        faults: { disconnect: 1 },
+        properties: [invariant('it stays open', () => !isClosed)],
+      },
+    );
+    const { counterexample } = await check(checked);
+    const schedule = counterexample?.trace.schedule ?? [];
+    expect(schedule).toContain('wait:short');
+    expect((await check(checked, { schedule })).counterexample?.text).toBe(counterexample?.text);
+  });
+});
+
+test('a long search prints each level that it has completed, once', () => {
+  const written: string[] = [];
+  const output = {
+    write: (text: string) => void written.push(text),
+    isTerminal: false,
+    columns: 200,
+  };
+  const display = new ProgressDisplay(output);
+  const show = (seconds: number, levels: Pick<LevelProgress, 'current' | 'completed'>) =>
+    display.show({
+      ...{
+        seconds,
+        states: 5,
+        transitions: 0,
+        depth: 0,
+        megabytes: 0,
+        frontier: 7,
+        completedCost: 0,
+      },
+      levels: { ...levels, bound: ['preemptions', 1], hasShortWaits: true },
+    });
+  for (const seconds of [9, 11, 12])
+    show(seconds, {
+      completed: { deviations: 0, waits: 'short' },
+      current: { deviations: 0, waits: 'full' },
+    });
+  show(13, {
+    completed: { deviations: 1, waits: 'short' },
+    current: { deviations: 1, waits: 'full' },
+  });
+  expect(written.join('')).toMatchInlineSnapshot(`
+    "Completed: no deviation, short waits. Next: no deviation, full waits. For a verdict sooner, use --set preemptions=0, or lengthen the heartbeats.
+    11.0 s  5 executions  +0/s  now with no deviation, full waits  7 queued
+    Completed: up to 1 deviation, short waits. Next: 1 deviation, full waits. For a verdict sooner, lengthen the heartbeats.
+    "
+  `);
+});
+
+test.each([
+  ['on a network', { network: true }],
+  ['with live fakes', {}],
+] as const)(
+  '%s, an invariant that remembers earlier states sees the repeated prefix',
+  async (_, options) => {
+    let greatest = 0;
+    const neverFalls = (term = 0) => {
+      greatest = Math.max(greatest, term);
+      return term === greatest;
+    };
+    const model = inEveryOrder({
+      name: 'term',
+      ...options,
+      world() {
+        greatest = 0;
+        return { store: new Counter() };
+      },
+      tasks: {
+        server({ store }) {
+          const state = { term: 0 };
+          if ('network' in options) serve() && dial();
+          return Object.assign(state, {
+            raise: () => store.get().then(() => state.term++),
+            stay: ignore,
+          });
+        },
+      },
+    });
+    const { verdict, reexecution } = await check(
+      spec(model, {
+        about: 'a term',
+        faults: { crash: 1, restart: 1 },
+        properties: [
+          invariant(
+            'the term never falls',
+            ({ server }) => server.at === 'down' || neverFalls(server.term),
+          ),
+        ],
+      }),
+    );
+    expect([verdict, reexecution !== undefined]).toEqual(['VIOLATED', true]);
+  },
+);
