@@ -1,5 +1,6 @@
 /** Recognises a task that acts as a server: it returns an object whose functions are concurrent requests that share its memory. */
 
+import { ModelError, thrownMessage } from '../../language/errors.ts';
 import { isPlain } from '../../language/values/canonical-key.ts';
 import { abortSearch } from '../runtime/runtime.ts';
 
@@ -13,6 +14,21 @@ const hasFunctions = (object: object): boolean =>
 
 export const isServerTask = (value: unknown): value is ServerTask =>
   isPlain(value) && hasFunctions(value);
+
+/** The requests and the fields of a server. @throws ModelError if one of its getters throws */
+export function entriesOf(
+  task: string,
+  server: ServerTask,
+): readonly (readonly [string, unknown])[] {
+  try {
+    return Object.entries(server);
+  } catch (error) {
+    throw new ModelError(
+      `a getter of ${task} failed: ${thrownMessage(error)}. Holds reads the fields of a task between any two steps, so let it return undefined while it has no value.`,
+      { cause: error },
+    );
+  }
+}
 
 /**
  * Rejects an instance of a class that cannot be meant as a result, because it has no data or the task has done nothing else. Its methods
