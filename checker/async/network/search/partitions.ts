@@ -70,10 +70,11 @@ const sidesOf = (away: readonly string[], nodes: readonly string[]): Sides => [
 const nameOf = (sides: readonly (readonly string[])[]): string =>
   sides.map((side) => side.join('+')).join('/');
 
-/** Continues "a is cut off" in a trace. */
+/** Follows "a is cut off" in a trace. */
 function describe([away, rest]: Sides, nodes: readonly string[]): string {
   const list = (names: readonly string[]) => joinNames(names, 'conjunction', Infinity);
   const others = nodes.filter((node) => !away.includes(node) && !rest.includes(node));
-  if (others.length === 0) return `from ${list(rest)}`;
-  return `from ${list(rest)}, but ${list(others)} still ${others.length > 1 ? 'reach' : 'reaches'} both sides`;
+  const loss = `${away.length > 1 ? 'they' : 'it'} cannot reach ${list(rest)}`;
+  if (others.length === 0) return loss;
+  return `${loss}, but ${list(others)} still ${others.length > 1 ? 'reach' : 'reaches'} both sides`;
 }

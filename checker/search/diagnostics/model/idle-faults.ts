@@ -19,13 +19,29 @@ export function explainIdleFault(
 ): Explanation | undefined {
   const hasBudget = ({ environment }: Configuration) => environment.budget[fault] > 0;
   const scopes = configurations.filter(hasBudget);
-  if (scopes.length === 0) return undefined;
+  if (scopes.length === 0) return explainUnexposed(fault, configurations);
   const searches = results.filter((_, index) => hasBudget(configurations[index]!));
   const cause = explainImpossible(fault, scopes) ?? explainUnreached(fault, scopes, searches);
   return {
     seen: `The fault ${fault} has a budget, but never happened.`,
     voidsPass: !scopes.every((scope) => isExcused(fault, scope)),
     ...cause,
+  };
+}
+
+/** The budgets of tasks on a network are parameters. Their faults are idle if the spec exposes no task to them. */
+function explainUnexposed(
+  fault: ProtocolFault,
+  scopes: readonly Configuration[],
+): Explanation | undefined {
+  const { roles } = FAULT_TABLE[fault];
+  const isUnexposed = ({ model, parameters, environment }: Configuration) =>
+    model.kind === 'system' && parameters[fault] && roles && environment[roles].length === 0;
+  if (!scopes.some(isUnexposed)) return undefined;
+  return {
+    seen: `The fault ${fault} has a budget, but never happened.`,
+    remedy: `Add a task to ${roles}, or remove the budget.`,
+    voidsPass: true,
   };
 }
 

@@ -12,6 +12,8 @@ test.each<[Cost[], number]>([
   [['deviation', 'deviation', 'draw'], 3],
   [['variation', 'variation'], 0],
   [['fault', 'fault'], 0],
+  [['stall', 'variation', 'fault', 'harsh', 'stall'], 1],
+  [['stall', 'deviation'], 2],
   [['variation', 'fault', 'variation', 'fault'], 1],
   [['fault', 'variation'], 1],
   [['fault', 'harsh', 'fault', 'harsh'], 1],
@@ -29,4 +31,11 @@ test('a silent break needs no preemption, but takes the place of one', () => {
   expect(after(0, ['fault']).affords('harsh')).toBe(true);
   expect(after(1, ['fault', 'harsh']).affords('deviation')).toBe(false);
   expect(after(1, ['deviation', 'fault']).affords('harsh')).toBe(false);
+});
+
+test('so does a partition or a pause, which counts as a fault', () => {
+  expect(after(0, []).affords('stall')).toBe(true);
+  expect(after(0, ['stall']).has('fault')).toBe(true);
+  expect(after(1, ['stall']).affords('deviation')).toBe(false);
+  expect(after(1, ['deviation']).affords('stall')).toBe(false);
 });
