@@ -7,7 +7,7 @@ import { canRestart, restartStep } from './arrivals.ts';
 import type { Context } from './context.ts';
 import { healStep } from './partitions.ts';
 import { resumeStep } from './pauses.ts';
-import type { Step } from './step.ts';
+import { type Step, withCost } from './step.ts';
 import { QUIET, WAITS } from './waits.ts';
 
 export class Stalls {
@@ -51,8 +51,11 @@ export class Stalls {
     return Math.max(usual, this.#prolongedTo ?? 0);
   }
 
-  /** The step after which a stall lasts until its writes have timed out. Beside busy heartbeats, that would take too many steps. */
-  prolongations(): readonly Step[] {
+  /**
+   * The step after which a stall lasts until its writes have timed out. Beside busy heartbeats, that would take too many steps. Before a
+   * request, it would double the executions, so it is a deviation there.
+   */
+  prolongations(hasRequests: boolean): readonly Step[] {
     const { lull, network } = this.#context;
     const isQuiet = lull.steps < WAITS.stall.steps && network.time - lull.since >= QUIET;
     const timeouts = this.#writeTimeouts;
@@ -60,7 +63,8 @@ export class Stalls {
     const take = () => {
       this.#prolongedTo = Math.max(...timeouts) + QUIET;
     };
-    return [{ tag: 'wait:timeouts', take }];
+    const steps = [{ tag: 'wait:timeouts', take }];
+    return hasRequests ? withCost('deviation', steps) : steps;
   }
 
   get #writeTimeouts(): readonly number[] {

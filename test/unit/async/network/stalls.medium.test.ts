@@ -130,6 +130,27 @@ describe('a partition also', () => {
   });
 });
 
+test('the schedule of a partition that outlasts a write repeats its violation', async () => {
+  let hasFailed = false;
+  const tasks = {
+    server: () => serve(),
+    client() {
+      hasFailed = false;
+      const socket = dial().on('error', () => {
+        hasFailed = true;
+      });
+      return { send: () => void socket.write('x') };
+    },
+  };
+  const nodes = specOf(tasks, () => !hasFailed);
+  const set = { ...FAULTS_ALONE, partition: 1 };
+  const { schedule = [] } = (await check(nodes, { set })).counterexample?.trace ?? {};
+  expect(schedule).toEqual(expect.arrayContaining(['partition:client/server', 'wait:timeouts']));
+  const replayed = await check(nodes, { set, schedule });
+  expect(replayed.counterexample?.trace.schedule).toEqual(schedule);
+  expect(replayed.counterexample?.text).toContain('has not answered its write for 15.7 min');
+});
+
 describe('a paused node', () => {
   test('answers keep-alives, which fail behind a partition', async () => {
     let error = '';
