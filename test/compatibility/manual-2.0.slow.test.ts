@@ -23,7 +23,7 @@ type Verdicts = Readonly<Record<string, string>>;
 const CHANGED: Verdicts = { 'redis-lock': 'VIOLATED' };
 
 /** The specs that keep their verdicts, but need `--update` for their counts or traces. "Upgrading" must name the cause of each. */
-const OUTDATED: readonly string[] = ['charges', 'repeats'];
+const OUTDATED: readonly string[] = ['charges', 'network-feed', 'repeats', 'restarts'];
 
 /** The verdicts of 2.0 for the modules in bugs/, which `--all` does not load. */
 const BUGS: Verdicts = {
