@@ -12,7 +12,7 @@ export function deviationsAt(
   followsDisturbance: boolean,
 ): readonly Step[] {
   const { requests, deliveries } = order;
-  const remark = remarkIfFree(point, context, requests.isLate);
+  const remark = remarkIfFree(point, context, requests.late.isWaiting);
   const free = remark ? requests.inTurn(remark) : [];
   // No deviation is cheaper.
   if (!context.ledger.affords('early')) return free;

@@ -1,17 +1,19 @@
 /** The steps in which a node starts, or one of its requests begins. A remark tells the reader of a trace why it begins at that time. */
 
+import { nameOf } from '../../reexecution/enabled-step.ts';
 import type { Task } from '../../reexecution/task.ts';
 import { durationText } from '../trace/duration.ts';
 import type { Context } from './context.ts';
+import { LateRequests } from './late-requests.ts';
 import { type Step, withCost } from './step.ts';
 
 export class Requests {
-  /** Whether the next request waits for much longer than usual. */
-  isLate = false;
+  readonly late: LateRequests;
   readonly #context: Context;
 
   constructor(context: Context) {
     this.#context = context;
+    this.late = new LateRequests(context);
   }
 
   get hasMore(): boolean {
@@ -50,22 +52,16 @@ export class Requests {
     );
   }
 
-  /** The step that makes the next request late, if the code could notice. */
   postponements(): readonly Step[] {
-    const { execution, clock } = this.#context;
-    const usesClock = clock.next !== undefined || execution.environment.hasReadDate;
-    const take = () => {
-      this.isLate = true;
-    };
-    return usesClock && !this.isLate ? [{ tag: 'wait:long', take }] : [];
+    return this.late.steps(this.inTurn().flatMap(({ actor }) => (actor ? nameOf(actor) : [])));
   }
 
   #begin(task: Task, call: string, remark: string | undefined): Step {
     const { journal, network, lull } = this.#context;
     const wait = network.time - lull.since;
     const take = () => {
-      journal.beginRound(this.isLate ? `after a pause of ${durationText(wait)}` : remark);
-      this.isLate = false;
+      journal.beginRound(this.late.isWaiting ? `after a pause of ${durationText(wait)}` : remark);
+      this.late.noteRequest();
       this.#context.disturb();
       task.begin(call);
     };

@@ -48,8 +48,18 @@ export class NetworkScheduler {
       const { actor, tag = '', label = '', budget, isDefault = false } = step;
       const [kind, level] = [this.#kindOf(step), this.#context.levelAfter(step)];
       const take = () => this.#take(step);
-      return { actor, tag, label, kind, level, isDefault, take, ...(budget && { budget }) };
+      const listed = { actor, tag, label, kind, level, isDefault, take, ...(budget && { budget }) };
+      return step.site
+        ? { ...listed, site: step.site, variantNamed: this.#variantsOf(step) }
+        : listed;
     });
+  }
+
+  #variantsOf(step: Step): EnabledStep['variantNamed'] {
+    return (key) => {
+      const take = step.variantNamed?.(key);
+      return take && (() => this.#take({ ...step, take }));
+    };
   }
 
   /** Where a wait could first be short, it asks about that instead, and returns undefined. */
@@ -65,6 +75,7 @@ export class NetworkScheduler {
   /** Whether a point lies outside the set-up and the repeated heartbeats. */
   #isNew({ kind }: ChoicePoint): boolean {
     if (!this.order.hasUsualSetUp || kind === 'nothing') return false;
+    if (this.order.requests.late.isUndisturbed) return kind === 'idle';
     return this.#context.rounds.isNew || kind === 'idle' || kind === 'release';
   }
 

@@ -1,7 +1,7 @@
 /** A step on the network, and the points of an execution at which one is chosen. Both are data: creating them changes nothing. */
 
 import type { SearchLevel } from '../../../search/engine/result.ts';
-import type { TaskActor } from '../../reexecution/enabled-step.ts';
+import type { EnabledStep, TaskActor } from '../../reexecution/enabled-step.ts';
 import type { Task } from '../../reexecution/task.ts';
 import type { LiveFault } from '../../tasks/settings.ts';
 import type { End } from '../sockets/tcp.ts';
@@ -19,6 +19,8 @@ export interface Step {
   readonly budget?: LiveFault;
   /** See `EnabledStep`. */
   readonly isDefault?: boolean;
+  readonly site?: EnabledStep['site'];
+  readonly variantNamed?: EnabledStep['variantNamed'];
   /** Set if it chooses the length of the waits. */
   readonly waits?: SearchLevel['waits'];
   /** Set if it begins a round of traffic, as a timer does. */

@@ -16,6 +16,7 @@ import type { Execution } from '../execution.ts';
 import { keyOfWaitUntil, SERVER_GRAIN, type WaitSite } from '../wait-steps.ts';
 import { ExecutionState } from './execution-state.ts';
 import { Divergence, PrefixPolicy, ReplayPolicy } from './policies.ts';
+import { RequestMoments } from './request-moments.ts';
 import { type Runner, takeStep } from './runner.ts';
 import { type Choice, pathTo, type Schedules } from './schedules.ts';
 
@@ -51,7 +52,12 @@ export class WaitSurvey {
   }
 
   get needsWaits(): boolean {
-    return (this.#hasReadings || this.#hasTimers) && this.#schedules.heldWaits.length > 0;
+    const usesTime = this.#hasReadings || this.#hasTimers || this.#isOnNetwork;
+    return usesTime && this.#schedules.heldWaits.length > 0;
+  }
+
+  get #isOnNetwork(): boolean {
+    return this.#schedules.heldWaits[0]?.level !== undefined;
   }
 
   /** Call it at the end of each execution. */
@@ -76,10 +82,22 @@ export class WaitSurvey {
     isUndecided: (name: string) => boolean,
     mustStop: () => boolean,
   ): Promise<void> {
+    if (this.#isOnNetwork) return this.#releaseLateRequests(mustStop);
     if (!this.#hasTimers && (await this.ignoresTime(isUndecided, mustStop)))
       return void this.#runner.caveats.add(PROBED);
     this.#runner.changes = this.#hasReadings ? await this.#findChanges(mustStop) : undefined;
     this.#schedules.releaseWaits();
+  }
+
+  async #releaseLateRequests(mustStop: () => boolean): Promise<void> {
+    const moments = new RequestMoments(this.#runner);
+    const waits: Choice[] = [];
+    // A wait that has not been surveyed stays in the queue, which keeps the search from counting as complete.
+    for (const wait of this.#schedules.heldWaits)
+      waits.push(
+        ...(mustStop() || !wait.site ? [wait] : await moments.variantsOf(wait, wait.site)),
+      );
+    this.#schedules.releaseWaits(waits);
   }
 
   /**
