@@ -5,7 +5,7 @@
 
 import { byAge } from '../servers/contract.ts';
 import { shortenStatement } from '../tasks/step-text.ts';
-import { byLabel, type EnabledStep, markEquals, type TaskActor } from './enabled-step.ts';
+import { byLabel, type EnabledStep, markEquals, nameOf, type TaskActor } from './enabled-step.ts';
 import type { RequestTracker } from './request-tracker.ts';
 import type { Connection, StepContext } from './step-context.ts';
 import type { Task } from './task.ts';
@@ -40,6 +40,7 @@ export class BlockedRequests {
     const waiters = this.#waiters;
     this.hasServerChosen = waiters.length > 1 && waiters.some(({ pending }) => pending?.response);
     if (this.hasServerChosen) this.#context.caveats.add(SERVER_CHOOSES);
+    for (const connection of waiters) this.#logIfCommitted(connection);
     for (const [connection, logEnd] of this.#orphans)
       if (!connection.isAbandoned && this.#orphans.delete(connection)) logEnd();
     for (const [connection, cancel] of this.#timeouts) {
@@ -47,6 +48,15 @@ export class BlockedRequests {
       cancel();
       this.#timeouts.delete(connection);
     }
+  }
+
+  /** A statement outside a transaction commits as soon as it gets its lock, so its writes appear in the step that has released the lock. */
+  #logIfCommitted({ pending, isInTransaction }: Connection): void {
+    const line = this.#context.environment.log.lines.at(-1);
+    if (!line || !pending?.response || isInTransaction || pending.response.text.startsWith('✗'))
+      return;
+    const actor = this.#requests.actorOf(pending.request);
+    if (actor) line.text += `, so the waiting statement of ${nameOf(actor)} takes effect too`;
   }
 
   startTimeout(connection: Connection, { host: { timers } }: Task): void {

@@ -10,6 +10,7 @@ import {
 } from './enabled-step.ts';
 import type { FakeSteps } from './fake-steps.ts';
 import type { HalfOpenSteps } from './half-open-steps.ts';
+import { pauseSteps } from './pause-steps.ts';
 import type { RequestTracker } from './request-tracker.ts';
 import type { ServerSteps } from './server-steps.ts';
 import type { StepContext } from './step-context.ts';
@@ -70,7 +71,7 @@ export class TaskOrder implements StepOrder {
     const all = [
       ...ready,
       ...timeSteps,
-      ...waits.pauses(running, timeSteps.length > 0),
+      ...pauseSteps(this.#parts, running, timeSteps.length > 0),
       ...waits.enabled(ready, running, stopsClock),
       ...halfOpen.enabled(ready),
     ];

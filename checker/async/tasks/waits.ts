@@ -5,11 +5,9 @@
  * No wait skips a timer, so one unit of a budget may last for several waits.
  */
 
-import { joinNames } from '../../language/values/format.ts';
-import { pluralise } from '../../output/text/numbers.ts';
 import type { PendingTimer } from '../runtime/virtual-timers.ts';
-import { endOfMonthAfter, momentsIn, type Outlook, type WaitEnd } from './moments.ts';
-import { HOUR, passingText } from './time.ts';
+import { endOfMonthAfter, momentsIn, type Outlook, timeOfPhase, type WaitEnd } from './moments.ts';
+import { HOUR, LATENCY } from './time.ts';
 
 /** One unit lasts for this many timers, because an interval never ends. */
 const MAX_TIMERS = 5;
@@ -37,6 +35,8 @@ export interface Allowance<Unit> {
 
 /** The moments that depend on the data of an execution. */
 export interface Lifetimes extends Pick<Outlook, 'expiries' | 'changes'> {
+  /** The result of `phasesThatMatter`, for a late start. */
+  readonly phases?: readonly number[];
   /** The ends of the waits in a trace that is replayed. They need not be among those that a search would try. */
   readonly saved?: readonly number[];
 }
@@ -62,8 +62,11 @@ export interface LateStart {
   readonly timers: number;
 }
 
-export const continues = (unit: LateStart | undefined, { absent }: Lull): unit is LateStart =>
+const continues = (unit: LateStart | undefined, { absent }: Lull): unit is LateStart =>
   unit?.absent.length === absent.length && absent.every((name) => unit.absent.includes(name));
+
+export const mayStartLate = (lull: Lull, { hasBudget, unit }: Allowance<LateStart>): boolean =>
+  lull.next > lull.now && (hasBudget || continues(unit, lull));
 
 /** The last moment of a lull at which no timer is due. */
 export const endOfLull = ({ now, origin, next }: Lull): number =>
@@ -75,7 +78,7 @@ export function lateStartsIn(
   { unit, hasBudget, onLimit }: Allowance<LateStart>,
   lifetimes: Lifetimes = {},
 ): readonly PossibleWait<LateStart>[] {
-  const { absent, now, next } = lull;
+  const { absent, now, origin, next } = lull;
   if (next <= now) return [];
   const isContinued = continues(unit, lull);
   const isExhausted = isContinued && unit.timers >= MAX_TIMERS && next < Infinity;
@@ -83,14 +86,16 @@ export function lateStartsIn(
   const limit = next < Infinity ? next : endOfLull(lull);
   const moments = momentsIn({ now, limit, timers: [next], ...lifetimes });
   const ends = [...new Set(lifetimes.expiries)].filter((end) => end > now);
-  const halfway = [...ends.filter((end) => end < endOfMonthAfter(now, lull.origin)), next]
+  const halfway = [...ends.filter((end) => end < endOfMonthAfter(now, origin)), next]
     .map((end) => Math.ceil((now + end) / 2))
     .filter((time) => time < limit)
     .sort((a, b) => a - b);
+  const dates = (lifetimes.phases ?? []).map((phase) => timeOfPhase(phase, now, origin));
   return [
     ...moments.filter(({ kind }) => kind === 'expiry'),
     ...Array.from(new Set(halfway), (time) => ({ kind: 'halfway', time }) as const),
     ...moments.filter(({ kind }) => kind !== 'expiry'),
+    ...dates.filter((time) => time < limit).map((time) => ({ kind: 'date', time }) as const),
     ...savedMoments(lifetimes, now, next - 1),
   ]
     .map(({ kind, time }): PossibleWait<LateStart> => {
@@ -106,6 +111,10 @@ export type RacingTimer = Pick<PendingTimer, 'kind' | 'wait' | 'due' | 'rounds'>
 /** A timer of 1 ms races with calls anyway, and the timeout of a transaction would fail nearly every program that has one. */
 export const canBeOutlasted = ({ kind, wait }: RacingTimer): boolean =>
   kind !== 'transaction' && wait >= 2;
+
+/** The short timer of a fake imitates latency, and races with calls as one of 1 ms does. */
+export const racingTimerOfFake = <Timer extends Pick<RacingTimer, 'wait'>>(timer: Timer): Timer =>
+  timer.wait > LATENCY ? timer : { ...timer, wait: 1 };
 
 /** A point at which calls or their responses are under way. */
 export interface Race<Call> {
@@ -238,24 +247,6 @@ export function pauseLengthsIn(outlook: Omit<Outlook, 'limit'>): readonly number
   const moments = momentsIn({ ...outlook, limit: outlook.now + HOUR });
   return [HOUR, ...moments.slice(0, -1).map(({ time }) => time - outlook.now)];
 }
-
-/** @param hasBegun whether an earlier step says that one of them begins, although it has done nothing yet */
-export function lateText(length: number, absent: readonly string[], hasBegun = false): string {
-  const names = joinNames(absent);
-  if (hasBegun) return `${passingText(length)} before the first step of ${names}`;
-  return `${passingText(length)} before ${names} ${absent.length > 1 ? 'begin' : 'begins'}`;
-}
-
-/** @param calls the descriptions of the pending calls */
-export function slowText(length: number, [first, ...others]: readonly string[]): string {
-  const rest = others.length === 0 ? 'is' : `and ${pluralise(others.length, 'other call')} are`;
-  return `${passingText(length)} while ${first} ${rest} pending`;
-}
-
-export const callText = (call: string, isAnswered: boolean): string =>
-  isAnswered ? `the response to ${call}` : call;
-
-export const pauseText = (length: number): string => (length === HOUR ? 'an hour' : `${length} ms`);
 
 const MANY_LATE_TIMERS = `A late start waited for at most ${MAX_TIMERS} timers, so nothing began after a later one.`;
 

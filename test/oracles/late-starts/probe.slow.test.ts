@@ -3,6 +3,7 @@
 import fc from 'fast-check';
 import { expect, test, vi } from 'vitest';
 import { WaitSurvey } from '../../../checker/async/reexecution/search/wait-survey.ts';
+import { PHASES, ROUND_LENGTHS } from '../../../checker/async/tasks/moments.ts';
 import { check } from '../../../checker/commands/library/check.ts';
 import { atEnd, inEveryOrder, spec } from '../../../checker/index.ts';
 
@@ -76,10 +77,11 @@ type Program = readonly (readonly (readonly [keyof typeof OPERATIONS, number])[]
 
 const names = Object.keys(OPERATIONS) as (keyof typeof OPERATIONS)[];
 const operations = fc.tuple(fc.constantFrom('add', 'add', ...names), fc.nat(1));
-const programs = fc.array(fc.array(operations, { minLength: 2, maxLength: 3 }), {
-  minLength: 2,
-  maxLength: 2,
-});
+const programsOf = (maxLength: number) =>
+  fc.array(fc.array(operations, { minLength: 2, maxLength }), {
+    minLength: 2,
+    maxLength: 2,
+  });
 
 function checkProgram(program: Program, isAllowed: (outcome: string) => boolean) {
   const taskOf =
@@ -157,17 +159,24 @@ test('the probe does not repeat an execution for each reading in a step', async 
   });
   const { reexecution } = await check(spec(model, { about: 'many readings', properties: [] }));
   expect(reexecution?.caveats).toEqual([expect.stringContaining('were only probed')]);
-  expect(runs).toBeLessThan(20);
+  expect(runs).toBeLessThan(20 + PHASES.length + ROUND_LENGTHS.length);
 });
 
-test('the probe loses no outcome of a random program', { tags: ['full'] }, async () => {
+async function expectNoLoss(sample: readonly Program[], leastPruned: number): Promise<void> {
   let pruned = 0;
   const misses: string[] = [];
-  for (const program of fc.sample(programs, 40)) {
+  for (const program of sample) {
     const { isPruned, missed } = await compare(program);
     pruned += Number(isPruned);
     if (missed[0]) misses.push(JSON.stringify([program, missed]));
   }
   expect(misses).toEqual([]);
-  expect(pruned).toBeGreaterThan(10);
-});
+  expect(pruned).toBeGreaterThanOrEqual(leastPruned);
+}
+
+test('the probe loses no outcome of a few short programs', () =>
+  expectNoLoss(fc.sample(programsOf(2), { numRuns: 2, seed: 1 }), 1));
+
+test('the probe loses no outcome of a random program', { tags: ['full'] }, () =>
+  expectNoLoss(fc.sample(programsOf(3), 40), 11),
+);

@@ -1,6 +1,7 @@
 /** Programs whose bugs need time to pass before a reading of the clock, with no timer that would end the wait. */
 
 import { describe, expect, test } from 'vitest';
+import { CYCLE, PHASES, timeOfPhase } from '../../../checker/async/tasks/moments.ts';
 import { check } from '../../../checker/commands/library/check.ts';
 import { matchers } from '../../../checker/commands/library/matchers.ts';
 import { type Program, program, sleep } from './programs.ts';
@@ -167,6 +168,36 @@ const twoExpiries = program({
   isOk: (_, { ann }) => ann !== true,
 });
 
+const hiddenWindow = program({
+  about: 'a session in memory does not outlive its index',
+  world: () => ({ audit: new Audit() }),
+  tasks: {
+    async ann({ audit }, isFixed) {
+      const since = Date.now();
+      await audit.write('logging out');
+      const age = Date.now() - since;
+      return age > 300_000 && age <= (isFixed ? 300_000 : 330_000);
+    },
+  },
+  isOk: (_, { ann }) => ann !== true,
+});
+
+/** The reading comes after a sleep, and only if the other task has run. */
+const onDate = (isSpecial: (date: Date) => boolean) =>
+  program({
+    about: 'a refund is always paid',
+    world: () => ({ leases: new Leases() }),
+    tasks: {
+      async ann({ leases }) {
+        if ((await leases.take(0)) > 0) return 'bought';
+        await sleep(100);
+        return isSpecial(new Date()) ? 'lost' : 'paid';
+      },
+      bob: async ({ leases }) => void (await leases.take(0)),
+    },
+    isOk: (_, { ann }) => ann !== 'lost',
+  });
+
 /** Each with the largest `longestCall` that its report prints. */
 const BROKEN: Readonly<Record<string, readonly [Program, number]>> = {
   'an expiry inside a token': [token, 299_999],
@@ -177,9 +208,25 @@ const BROKEN: Readonly<Record<string, readonly [Program, number]>> = {
   'a lease that is counted from the response': [countedFromResponse, 0],
   'a key that is forgotten': [retry(1e9), 58_999],
   'a window between two hidden lifetimes': [retry(120_000), 58_999],
+  'a window between two ends that agree': [hiddenWindow, 300_000],
   'a window between two stored expiries': [twoExpiries, 60_000],
   'a reading in the callback of a timer': [checkedBeforeSleep, LEASE - 101],
 };
+
+/** The corrections that every change must leave without a false alarm under slow calls. */
+const IN_GATE = new Set<Program>([memoryTtl, countedFromResponse, twoExpiries, checkedBeforeSleep]);
+
+test.each([Date.UTC(2030, 0), 1_799_443_200_000, 1_799_999_999_999])(
+  'the sample of dates after %i is complete',
+  (origin) => {
+    const dates = PHASES.map((phase) => new Date(origin + timeOfPhase(phase, 0, origin)));
+    const countOf = (partOf: (date: Date) => number) => new Set(dates.map(partOf)).size;
+    expect(countOf((date) => date.getUTCMinutes())).toBe(60);
+    expect(countOf((date) => date.getUTCHours())).toBe(24);
+    expect(countOf((date) => date.getUTCDay())).toBe(7);
+    expect(dates.filter((date) => +date <= origin || +date > origin + CYCLE)).toEqual([]);
+  },
+);
 
 describe.each([false, true])('live: %s', (isLive) => {
   test.each(Object.entries(BROKEN))(
@@ -196,13 +243,20 @@ describe.each([false, true])('live: %s', (isLive) => {
     },
   );
 
-  test.each(Object.entries(BROKEN))(
-    'the correction of %s holds',
-    { tags: ['full'] },
-    async (_, [broken]) => {
+  for (const [name, [broken]] of Object.entries(BROKEN))
+    test(`the correction of ${name} holds`, {
+      tags: IN_GATE.has(broken) ? [] : ['full'],
+    }, async () => {
       expect((await checkProgram(broken, { isFixed: true, isLive })).verdict).toBe('HOLDS');
-    },
-  );
+    });
+
+  test.each([
+    [/, on Sun, .* UTC/, (date: Date) => date.getUTCDay() === 0],
+    [/, on .* \d\d:17 UTC/, (date: Date) => date.getUTCMinutes() === 17],
+  ])('a bug that needs a date is found: %s', async (line, isSpecial) => {
+    const { counterexample } = await checkProgram(onDate(isSpecial), { isFixed: false, isLive });
+    expect(counterexample?.text).toMatch(line);
+  });
 
   test('a pause strikes a task that only sleeps', async () => {
     const cron = program({

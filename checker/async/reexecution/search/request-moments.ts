@@ -6,7 +6,7 @@ import { type Course, changesOfCourse, momentsIn } from '../../tasks/moments.ts'
 import type { EnabledStep } from '../enabled-step.ts';
 import type { Execution } from '../execution.ts';
 import { MAX_WAITING_STEPS, WAIT_FOR_LIMIT } from '../network-hooks.ts';
-import type { WaitSite } from '../wait-steps.ts';
+import type { WaitSite } from '../wait-sites.ts';
 import { ExecutionState } from './execution-state.ts';
 import { ReplayPolicy } from './policies.ts';
 import { type Runner, takeStep } from './runner.ts';

@@ -1,23 +1,31 @@
 /**
- * Prepares the search with late starts and slow calls, from the executions without them. A probe decides whether time matters at all, and
- * bisection finds the times at which the code takes another course.
+ * Prepares the search with late starts and slow calls, from the executions without them. A probe decides whether time matters at all,
+ * bisection finds the times at which the code takes another course, and a sample of dates shows whether it follows the calendar.
  */
 
 import { getOrCreate } from '../../../language/collections.ts';
 import { LATE_START, SLOW_CALL } from '../../../language/spec/timing-budgets.ts';
-import type { Json } from '../../../language/values/canonical.ts';
-import { isJsonObject, isList } from '../../../language/values/json.ts';
 import { uniqueBy } from '../../../language/values/sort-by-key.ts';
 import { bisectCalls } from '../../../search/trace/excluding-call.ts';
 import type { Trace } from '../../../search/trace/trace.ts';
-import { COURSE_LENGTH, type Course, changesOfCourse, withoutTimes } from '../../tasks/moments.ts';
-import { actorNameOf, isNonFault, isStart, LOOK } from '../enabled-step.ts';
+import {
+  COURSE_LENGTH,
+  type Course,
+  CYCLE,
+  changesOfCourse,
+  PHASES,
+  phasesThatMatter,
+  ROUND_LENGTHS,
+} from '../../tasks/moments.ts';
+import { LOOK } from '../enabled-step.ts';
 import type { Execution } from '../execution.ts';
-import { keyOfWaitUntil, SERVER_GRAIN, type WaitSite } from '../wait-steps.ts';
-import { ExecutionState } from './execution-state.ts';
+import { readExpiries, readingsOf } from '../passing-time.ts';
+import { keyOfPhase, keyOfWaitUntil } from '../wait-names.ts';
+import { isApartFrom, SERVER_GRAIN, type WaitSite } from '../wait-sites.ts';
+import { behaviourOf, courseOf, follow, hasSeenDate, outcomeOf } from './courses.ts';
 import { Divergence, PrefixPolicy, ReplayPolicy } from './policies.ts';
 import { RequestMoments } from './request-moments.ts';
-import { type Runner, takeStep } from './runner.ts';
+import type { Runner } from './runner.ts';
 import { type Choice, pathTo, type Schedules } from './schedules.ts';
 
 /** Each change is another wait at every site. */
@@ -31,6 +39,13 @@ const NEVER = -1;
 
 const PROBED =
   'Late starts and slow calls were only probed, because no interleaving behaved differently when time passed.';
+
+interface ProbedWaits {
+  /** The number of readings after which time passes, if not after all. */
+  readonly only?: number;
+  /** How long each wait lasts, if not as long as it can. */
+  readonly length?: number;
+}
 
 export class WaitSurvey {
   readonly #runner: Runner;
@@ -65,10 +80,10 @@ export class WaitSurvey {
     const { waits, environment } = execution;
     this.#hasTimers ||= waits.hasTimers;
     this.#hasServers = environment.hasServers;
-    if (waits.readings === 0 || environment.network || execution.isImpossible) return;
+    const readings = readingsOf(execution);
+    if (readings === 0 || environment.network || execution.isImpossible) return;
     this.#hasReadings = true;
     if (this.#hasTimers || this.#schedules.heldWaits.length === 0) return;
-    const { readings } = waits;
     const text = await outcomeOf(execution);
     this.#executions.push({
       last,
@@ -83,9 +98,11 @@ export class WaitSurvey {
     mustStop: () => boolean,
   ): Promise<void> {
     if (this.#isOnNetwork) return this.#releaseLateRequests(mustStop);
-    if (!this.#hasTimers && (await this.ignoresTime(isUndecided, mustStop)))
+    const phases = this.#hasReadings ? await this.#findPhases(isUndecided, mustStop) : [];
+    if (!this.#hasTimers && phases.length === 0 && (await this.ignoresTime(isUndecided, mustStop)))
       return void this.#runner.caveats.add(PROBED);
-    this.#runner.changes = this.#hasReadings ? await this.#findChanges(mustStop) : undefined;
+    const changes = this.#hasReadings ? await this.#findChanges(mustStop) : undefined;
+    this.#runner.changes = changes && { ...changes, phases };
     this.#schedules.releaseWaits();
   }
 
@@ -100,10 +117,51 @@ export class WaitSurvey {
     this.#schedules.releaseWaits(waits);
   }
 
+  /** Runs the code at each phase: beginning with the first task or request, and with the last if that leads to other calls. */
+  async #findPhases(isUndecided: (name: string) => boolean, mustStop: () => boolean) {
+    const { site } = this.#schedules.heldWaits.find(({ previous }) => !previous) ?? {};
+    if (site?.budget !== LATE_START || site.last < site.now + CYCLE) return [];
+    const samples: Course[][] = [];
+    for (const actor of new Set([...site.actors.slice(0, 1), ...site.actors.slice(-1)])) {
+      const courses: Course[] = [];
+      for (const phase of PHASES) {
+        if (mustStop()) return [];
+        const course = await this.#wholeCourse([keyOfPhase(phase), actor], isUndecided);
+        courses.push(course);
+        if (!course.seesDate || courses[0]?.calls === samples[0]?.[0]?.calls) break;
+      }
+      samples.push(courses);
+    }
+    return [...new Set(samples.flatMap(phasesThatMatter))];
+  }
+
+  /** The course of all tasks after a schedule. Its calls include the verdicts. */
+  async #wholeCourse(schedule: readonly string[], isUndecided: (name: string) => boolean) {
+    const verdicts = new Set<string>();
+    let [data, seesDate] = ['', false];
+    const steps = await this.#prober.run({
+      policy: new ReplayPolicy(schedule),
+      isRecorded: false,
+      isUndecided,
+      mode: { isLogged: true, isSilent: true, sharing: this.#runner.sharing },
+      onVerdict: ({ name }) => {
+        verdicts.add(name);
+        return false;
+      },
+      onEnd: async (execution) => {
+        data = behaviourOf(execution) + (await outcomeOf(execution));
+        seesDate = hasSeenDate(execution);
+      },
+    });
+    const labels = steps instanceof Divergence ? [] : steps.map(({ label }) => label);
+    return { calls: String([labels, [...verdicts]]), data, seesDate };
+  }
+
   /**
    * Whether the schedules keep their steps, responses, verdicts and final data, apart from timestamps, when time passes. Each is repeated
    * with the longest wait everywhere. Of those with the same calls and results, the first is also repeated with a wait between each two
-   * readings of the clock alone. That suggests, but does not prove, that no other wait changes anything either.
+   * readings of the clock alone and, if it has no preemption, with each round length before every step.
+   * That suggests, but does not prove, that no other wait changes anything either.
    */
   async ignoresTime(
     isUndecided: (name: string) => boolean,
@@ -111,18 +169,21 @@ export class WaitSurvey {
   ): Promise<boolean> {
     const behaviours = new Set<string>();
     for (const { last, outcome, readings } of this.#executions) {
-      const repeat = async (only?: number) => {
-        const probe = mustStop() ? undefined : await this.#probe(last, isUndecided, only);
+      const repeat = async (waits: ProbedWaits = {}) => {
+        const probe = mustStop() ? undefined : await this.#probe(last, isUndecided, waits);
         return probe?.outcome === outcome ? probe : undefined;
       };
       const slow = await repeat();
       if (slow === undefined) return false;
       if (behaviours.has(slow.behaviour)) continue;
       behaviours.add(slow.behaviour);
-      const fast = await repeat(NEVER);
+      const fast = await repeat({ only: NEVER });
       if (fast === undefined) return false;
-      for (const count of fast.points)
-        if (count < readings && (await repeat(count)) === undefined) return false;
+      const others = [
+        ...[...fast.points].filter((count) => count < readings).map((only) => ({ only })),
+        ...(last?.preemptions ? [] : ROUND_LENGTHS).map((length) => ({ length })),
+      ];
+      for (const waits of others) if ((await repeat(waits)) === undefined) return false;
     }
     return true;
   }
@@ -130,9 +191,12 @@ export class WaitSurvey {
   /**
    * Undefined if the schedule takes another course, decides a property, or could pass a stored expiry. Code may behave the same before two
    * expiries and after both, but not between them.
-   * @param only the number of readings after which time passes, if not after all
    */
-  async #probe(last: Choice | undefined, isUndecided: (name: string) => boolean, only?: number) {
+  async #probe(
+    last: Choice | undefined,
+    isUndecided: (name: string) => boolean,
+    { only, length }: ProbedWaits,
+  ) {
     // The numbers of readings after which time could pass. One step may read the clock thousands of times, as busy waiting does.
     const points = new Set<number>();
     const isSlowAfter = (readings: number) => {
@@ -156,6 +220,7 @@ export class WaitSurvey {
           isSilent: true,
           isSlowAfter,
           onExpiry,
+          shorterCall: length,
           sharing: this.#runner.sharing,
         },
         onVerdict: noteEffect,
@@ -174,97 +239,56 @@ export class WaitSurvey {
     const sites = this.#schedules.heldWaits.flatMap((choice) =>
       choice.site ? { choice, site: choice.site } : [],
     );
-    const grain = this.#hasServers ? SERVER_GRAIN : 1;
+    const likely = new Set<number>();
     for (const { choice, site } of uniqueBy(
       sites,
       ({ choice, site }) => `${choice.key} ${site.key}`,
     ))
       for (const actor of site.actors) {
         if (found[site.budget].size >= MAX_CHANGES || mustStop()) continue;
-        const likely = [...found[LATE_START], ...found[SLOW_CALL]];
-        const bisection = changesOfCourse({ ...site, grain, likely });
-        let probe = bisection.next();
-        while (!probe.done)
-          probe = bisection.next(await this.#courseAt(probe.value, actor, choice, site));
-        for (const time of probe.value) found[site.budget].add(time);
+        const changes = await this.#bisect(choice, site, actor, [...likely]);
+        for (const time of changes) likely.add(time);
+        for (const time of await this.#hiddenAmong(changes, choice)) found[site.budget].add(time);
       }
     return { [LATE_START]: [...found[LATE_START]], [SLOW_CALL]: [...found[SLOW_CALL]] };
   }
 
+  /** A change becomes a moment at every site, which is wasteful for an expiry that a server shows wherever it matters. */
+  async #hiddenAmong(changes: readonly number[], choice: Choice): Promise<readonly number[]> {
+    if (!this.#hasServers || changes.length === 0) return changes;
+    const expiries = await this.#runner.probe(async (execution) => {
+      await follow(
+        execution,
+        pathTo(choice).map(({ key }) => key),
+      );
+      return readExpiries(execution);
+    });
+    return changes.filter((time) => isApartFrom(expiries, time));
+  }
+
   /** After a late start, the actor runs alone for a while. After a slow call, it takes the step that reads the clock. */
-  #courseAt(time: number, actor: string, choice: Choice, { budget, now }: WaitSite) {
+  async #bisect(choice: Choice, site: WaitSite, actor: string, likely: readonly number[]) {
     const { key, reader } = choice;
-    const schedule = [
-      ...pathTo(choice).map((one) => one.key),
-      ...(time > now ? [keyOfWaitUntil(budget, time)] : []),
-      ...(reader ? [reader] : []),
-    ];
-    const length = budget === LATE_START ? COURSE_LENGTH : Number(key !== LOOK);
-    return this.#runner.probe((execution) => courseOf(execution, schedule, actor, length));
+    const length = site.budget === LATE_START ? COURSE_LENGTH : Number(key !== LOOK);
+    const courseAt = (time: number) => {
+      const schedule = [
+        ...pathTo(choice).map((one) => one.key),
+        ...(time > site.now ? [keyOfWaitUntil(site.budget, time)] : []),
+        ...(reader ? [reader] : []),
+      ];
+      return this.#runner.probe((execution) => courseOf(execution, schedule, actor, length));
+    };
+    const grain = this.#hasServers ? SERVER_GRAIN : 1;
+    const bisection = changesOfCourse({
+      ...site,
+      grain,
+      likely,
+      isSampled: choice.preemptions === 0,
+    });
+    let probe = bisection.next();
+    while (!probe.done) probe = bisection.next(await courseAt(probe.value));
+    return probe.value;
   }
-}
-
-/** The course of an actor that runs alone for some steps after a schedule. */
-async function courseOf(
-  execution: Execution,
-  schedule: readonly string[],
-  actor: string,
-  length: number,
-): Promise<Course> {
-  const policy = new ReplayPolicy(schedule);
-  while (!policy.isDone) {
-    const step = policy.choose(execution.enabledSteps(), execution);
-    if (step === undefined) break;
-    await takeStep(step, execution);
-  }
-  const calls: string[] = [];
-  for (let count = 0; ; count++) {
-    const steps = execution
-      .enabledSteps()
-      .filter((step) => actorNameOf(step) === actor && (step.kind === 'progress' || isStart(step)));
-    calls.push(...steps.map(({ label }) => label));
-    if (count === length || steps[0] === undefined) break;
-    await takeStep(steps[0], execution);
-  }
-  const ends = execution.tasks.map((task) => [
-    execution.timerSteps.visibleTimers(task).length,
-    task.failures.size,
-  ]);
-  const pending = execution.pendingCalls().map(({ text }) => text);
-  return {
-    calls: String([calls, ends]),
-    data: String([pending, behaviourOf(execution), await outcomeOf(execution)]),
-  };
-}
-
-/** The last responses, the steps that are left, and the data of the servers, fakes and tasks without its timestamps. */
-async function outcomeOf(execution: Execution): Promise<string> {
-  const labels = execution
-    .enabledSteps()
-    .filter(isNonFault)
-    .map(({ label }) => label);
-  const data = (await ExecutionState.capture(execution)).serialise();
-  return String([execution.responses, labels, timelessText(data)]);
-}
-
-/** The calls and results of an execution, in no particular order. Its log may abbreviate a timestamp, so no long number counts. */
-const behaviourOf = ({ environment }: Execution): string =>
-  environment.log.lines
-    .filter(({ lane }) => lane !== undefined)
-    .map(({ lane, text }) => `${lane} ${withoutTimes(text).replaceAll(/[\d:.-]{4,}/g, '')}`)
-    .sort()
-    .join('\n');
-
-/** The rows of a table are sorted after their timestamps and generated ids are gone, because those may have decided their order. */
-function timelessText(json: Json): string {
-  if (isList(json)) return `[${json.map(timelessText)}]`;
-  if (!isJsonObject(json)) return withoutTimes(JSON.stringify(json));
-  const members = Object.entries(json).map(([name, value]) =>
-    name === '#set' && isList(value)
-      ? value.map(timelessText).sort()
-      : [withoutTimes(name), timelessText(value)],
-  );
-  return `{${members}}`;
 }
 
 /** The largest `longestCall` with which the schedule of a counterexample no longer violates its property; 0 if it has no slow wait. */

@@ -88,6 +88,12 @@ export class PostgresSession {
       .find(this.#changes.isRepeated);
   }
 
+  /** Whether it has an entry that the next `reset` will undo. */
+  get isChanged(): boolean {
+    const isTemporary = ({ causes }: Change) => causes.some(this.#changes.isRepeated);
+    return this.#history.some(isTemporary);
+  }
+
   /** Whether a statement may have changed the session since the last `update`. */
   get isStale(): boolean {
     return this.#causes.length > 0;

@@ -36,7 +36,7 @@ export interface FakeState {
   readonly timer?: FakeTimer;
 }
 
-interface FakeTimer extends Pick<PendingTimer, 'wait' | 'due'> {
+export interface FakeTimer extends Pick<PendingTimer, 'wait' | 'due'> {
   readonly isInterval: boolean;
   /** Whether any pending timer is worth waiting for once all tasks have ended. Intervals and timers after `unref()` are not. */
   readonly outlivesTasks: boolean;

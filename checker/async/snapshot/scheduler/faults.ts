@@ -7,6 +7,7 @@ import { snapshotOf } from '../../tasks/values/snapshot.ts';
 import type { CallOutcome, FakeRequest } from '../replay/event-log.ts';
 import { nextEventTime } from './clock.ts';
 import { crashWithOrphans, orphanSteps } from './orphans.ts';
+import { pauseSteps } from './pauses.ts';
 import type { Process } from './process-steps.ts';
 import {
   type ActiveProcess,
@@ -45,7 +46,7 @@ const STEPS: Readonly<Record<TaskFault, Steps>> = {
     const active = process.activeIn(state);
     return active?.ready.flatMap((ready) => lossSteps(process, active, ready)) ?? [];
   },
-  pause: (process, state, { waits }) => waits.pauses(process, state),
+  pause: (process, state, { waits }) => pauseSteps(waits, process, state),
 };
 
 /** The steps in which a fault happens to a process within its budget, or an earlier fault has its delayed effect. */

@@ -1,0 +1,29 @@
+/** The lines of a trace for late starts, slow calls and pauses. */
+
+import { joinNames } from '../../language/values/format.ts';
+import { pluralise } from '../../output/text/numbers.ts';
+import { HOUR, passingText } from './time.ts';
+import type { LateStart, Lull, PossibleWait } from './waits.ts';
+
+/** @param hasBegun whether an earlier step says that one of them begins, although it has done nothing yet */
+export function lateText(wait: PossibleWait<LateStart>, lull: Lull, hasBegun = false): string {
+  const [names, verb] = [joinNames(lull.absent), lull.absent.length > 1 ? 'begin' : 'begins'];
+  const event = hasBegun ? `the first step of ${names}` : `${names} ${verb}`;
+  const date = new Date(lull.origin + wait.time).toUTCString();
+  const suffix = wait.kind === 'date' ? `, on ${date.slice(0, 22)} UTC` : '';
+  return `${passingText(wait.time - lull.now)} before ${event}${suffix}`;
+}
+
+export const pauseText = (length: number): string => (length === HOUR ? 'an hour' : `${length} ms`);
+
+export function slowText<Call extends { readonly isAnswered: boolean }>(
+  length: number,
+  pending: readonly Call[],
+  textOf: (call: Call) => string,
+): string {
+  const [first, ...others] = pending.map(
+    (call) => (call.isAnswered ? 'the response to ' : '') + textOf(call),
+  );
+  const rest = others.length === 0 ? 'is' : `and ${pluralise(others.length, 'other call')} are`;
+  return `${passingText(length)} while ${first} ${rest} pending`;
+}
