@@ -10,6 +10,7 @@ import { messageOf } from '../../tasks/status.ts';
 import { fold, type Line } from './folding.ts';
 import type { Journal, Message } from './journal.ts';
 import { placeOf } from './place.ts';
+import { shortenerFor } from './shortening.ts';
 import { UPGRADED } from './wire-text.ts';
 
 type Step = Story['path']['steps'][number] & Story['messages'][number];
@@ -18,7 +19,8 @@ export function storyOf(journal: Journal, { tasks }: Execution, first: StateJson
   const processes = tasks.map(({ name }) => name);
   const { initial: start, lines, heartbeats } = fold(journal, processes, first);
   const initial = withoutSecrets(start);
-  const writer = new StoryWriter(initial);
+  const writes = lines.flatMap(({ sent }) => sent.filter(isArrow));
+  const writer = new StoryWriter(initial, shortenerFor(writes.map(({ text }) => text)));
   for (const line of lines)
     writer.add({ ...line, text: redactProse(line.text), state: withoutSecrets(line.state) });
   const { steps, remedy } = writer;
@@ -53,10 +55,12 @@ class StoryWriter {
   remedy: string | undefined;
   /** The number of the step that has sent each write. */
   readonly #sentAt = new Map<Message, number>();
+  readonly #shorten: (text: string) => string;
   #state: StateJson;
 
-  constructor(initial: StateJson) {
+  constructor(initial: StateJson, shorten: (text: string) => string) {
     this.#state = initial;
+    this.#shorten = shorten;
   }
 
   add(line: Line): void {
@@ -73,12 +77,14 @@ class StoryWriter {
       ...(last ? this.#arrival(last) : { transition: transition ?? action(lane, textOf(line)) }),
       ...(remark && { mark: remark }),
       state: line.state,
-      sent: sent.map(envelopeOf),
+      sent: sent.map(this.#envelopeOf),
       ...(lost.length > 0 && { lost: lost.flatMap((message) => this.#loss(message)) }),
     });
     if (silent.length > 0 || line.isMachineOff)
       this.remedy ??= silenceRemedy(this.steps.length, line);
   }
+
+  #envelopeOf = ({ to, text }: Message) => ({ to, message: { kind: this.#shorten(text) } });
 
   #push(step: Step): void {
     this.steps.push(step);
@@ -88,7 +94,7 @@ class StoryWriter {
   #arrival(message: Message): Pick<Step, 'transition' | 'sentAt'> {
     const { from, to: process } = message;
     return {
-      transition: { kind: 'deliver', process, from, message: envelopeOf(message).message },
+      transition: { kind: 'deliver', process, from, message: this.#envelopeOf(message).message },
       sentAt: this.#sentAt.get(message) ?? 0,
     };
   }
@@ -97,15 +103,15 @@ class StoryWriter {
     const { from, isUndeliverable } = message;
     const sentAt = this.#sentAt.get(message);
     if (sentAt === undefined) return [];
-    return [{ ...envelopeOf(message), from, sentAt, ...(isUndeliverable && { isUndeliverable }) }];
+    return [
+      { ...this.#envelopeOf(message), from, sentAt, ...(isUndeliverable && { isUndeliverable }) },
+    ];
   }
 }
 
 const MERGED = 'in one read with the next message';
 
 const isArrow = ({ kind, text }: Message): boolean => kind === 'data' && text !== UPGRADED;
-
-const envelopeOf = ({ to, text }: Message) => ({ to, message: { kind: text } });
 
 const action = (lane: string | undefined, text: string): Transition =>
   lane === undefined

@@ -8,7 +8,9 @@ import type { NetworkOptions } from '../types.ts';
 
 const HTTP_HEAD = /^(?:([A-Z]+ \S+) HTTP\/1\.[01]|HTTP\/1\.[01] (\d{3})[^\r]*)\r\n/;
 const CONTROL_FRAMES: Readonly<Record<number, string>> = { 8: 'close', 9: 'ping', 10: 'pong' };
-const MAX_LENGTH = 56;
+
+/** `shortening.ts` chooses from this many characters. */
+const MAX_LENGTH = 1000;
 
 /** Whether a payload is text is decided by this many bytes. */
 const MAX_EXAMINED = 8192;

@@ -1,6 +1,7 @@
 import http from 'node:http';
 import net from 'node:net';
 import { describe, expect, test } from 'vitest';
+import { shortenerFor } from '../../../../checker/async/network/trace/shortening.ts';
 import { WireText } from '../../../../checker/async/network/trace/wire-text.ts';
 import { check } from '../../../../checker/commands/library/check.ts';
 import { atEnd, inEveryOrder, spec } from '../../../../checker/index.ts';
@@ -89,6 +90,33 @@ test('a trace shows how long a delay lasted, and the timer that closed a socket'
   expect(withoutLines(counterexample?.text)).toMatch(
     /a delay of \d.*\n.*a 2 s timer fires \(FILE\), closes its connection to server/,
   );
+});
+
+test.each([
+  ['a delay', {}],
+  ['a partition', { partition: 1, preemptions: 0 }],
+])('heartbeats that wait behind %s are not shown', async (_, set) => {
+  let hasGivenUp = false;
+  const giveUp = () => {
+    hasGivenUp = true;
+  };
+  const tasks = {
+    server() {
+      hasGivenUp = false;
+      const watchdog = setTimeout(giveUp, 25_000);
+      const serve = (socket: net.Socket) => socket.on('data', () => watchdog.refresh());
+      net.createServer(serve).listen(PORT);
+    },
+    client() {
+      const socket = net.connect(PORT, SERVER);
+      setInterval(() => socket.write('.'), 20_000);
+      return { write: () => void socket.write('x') };
+    },
+  };
+  const { counterexample } = await checkNodes(tasks, () => !hasGivenUp, set);
+  expect(counterexample?.text).toMatch(/a 25 s timer fires.*receives ‹x›.*rounds of heartbeats/s);
+  expect(counterexample?.text).not.toContain('‹.›');
+  expect(counterexample?.trace.steps.length).toBeLessThan(7);
 });
 
 test('the page of --report has the trace and its diagram', async () => {
@@ -187,7 +215,7 @@ describe('the text of writes', () => {
       'WebSocket /room?at=2',
       '‹Hello›',
       'WebSocket ping',
-      `‹${'x'.repeat(54)}…`,
+      `‹${'x'.repeat(256)}›`,
     ]);
   });
 
@@ -202,5 +230,50 @@ describe('the text of writes', () => {
   test('a password is hidden before the text is shortened', () => {
     const [text] = textsOf([`${'x'.repeat(30)} redis://ann:very-long-password@host.invalid`]);
     expect(text).not.toContain('very');
+  });
+});
+
+describe('a long message', () => {
+  const shortened = (...texts: readonly string[]) => texts.map(shortenerFor(texts));
+  const append = (commit: number) =>
+    `‹${JSON.stringify({ kind: 'append', cluster: 'production', region: 'north', entries: [], commit })}›`;
+
+  test('keeps its kind, and the fields in which it differs from the others', () => {
+    expect(shortened(append(1), append(2))).toMatchInlineSnapshot(`
+      [
+        "‹{kind:"append",cluster:"production",…commit:1}›",
+        "‹{kind:"append",cluster:"production",…commit:2}›",
+      ]
+    `);
+  });
+
+  test('keeps a parameter at the end of a URL, and shortens a long id', () => {
+    const url = (page: number) => `GET /items?user=ann&session=${'f'.repeat(40)}&page=${page}`;
+    expect(shortened(url(1), url(2))).toMatchInlineSnapshot(`
+      [
+        "GET /items?user=ann&session=fffffffffffffff…page=1",
+        "GET /items?user=ann&session=fffffffffffffff…page=2",
+      ]
+    `);
+  });
+
+  test('without fields loses its end, and a short one stays as it is', () => {
+    expect(shortened('x'.repeat(99), '‹{"a":1}›')).toEqual([`${'x'.repeat(55)}…`, '‹{"a":1}›']);
+  });
+
+  test('shows no part of a secret, wherever that stands', async () => {
+    const url = 'redis://ann:very;long&password@host.invalid';
+    const send = () => {
+      const socket = net.connect(PORT, SERVER);
+      for (const padding of [0, 60, 975])
+        socket.write(`${'x'.repeat(padding)}, ${url}, ${padding}`);
+    };
+    const tasks = {
+      server: () => void net.createServer((socket) => socket.resume()).listen(PORT),
+      client: () => ({ send }),
+    };
+    const { counterexample } = await checkNodes(tasks, () => false);
+    expect(counterexample?.text).toContain('redis://ann');
+    expect(JSON.stringify(counterexample)).not.toMatch(/very|long&|password@/);
   });
 });
