@@ -1,5 +1,6 @@
 /** Holds arrivals back. A delay may end after each step of the node that waits, and must end once no more time may pass. */
 
+import { awaitsRequests } from '../sockets/http-server.ts';
 import type { Context } from './context.ts';
 import { type Arrival, type Step, tagOf } from './step.ts';
 
@@ -66,6 +67,25 @@ export class Delays {
         },
       }));
     return [{ actor, tag: end ? tagOf('delay', end) : 'delay', label, take }, ...lateResponses];
+  }
+
+  /** The step in which a client is connected, while the server's handler is delayed. For HTTP, that equals delaying the request. */
+  lateAccepts(arrival: Arrival): readonly Step[] {
+    const { network } = this.#context;
+    const { end } = arrival;
+    if (end === undefined || !network.awaitsHandshake(end)) return [];
+    const task = this.#context.taskAt(end.node);
+    const server = network.listenerOf(end, task)?.server;
+    if (server === undefined || task.isPaused || awaitsRequests(server)) return [];
+    const delayText = () => `has not accepted the connection from ${end.peer.node} yet`;
+    return this.beginnings({ ...arrival, delayText }).map((delay) => ({
+      ...delay,
+      tag: tagOf('backlog', end),
+      take: () => {
+        delay.take();
+        network.shakeHands(end, task);
+      },
+    }));
   }
 
   /** The steps in which a delayed arrival happens after all. */

@@ -34,6 +34,7 @@ export class Deliveries {
 
   /** The step in which the oldest segment of a link arrives, or one for each way to read several writes. */
   stepsAt(end: End): readonly Step[] {
+    if (this.#context.taskAt(end.node).isPaused) return [this.#handshake(end)];
     const step = (framing: Framing, isKept = false) =>
       this.#context.step(end.node, tagOf(framing === 'apart' ? 'read' : framing, end), () => {
         if (isKept) this.framing = framing;
@@ -58,6 +59,15 @@ export class Deliveries {
       this.#context.journal.noteLoss(lost);
     };
     return [this.#context.step(end.node, tagOf('reset', end), take)];
+  }
+
+  /** The attempt to connect stays in front of its link, until the node runs again and accepts it. */
+  #handshake(end: End): Step {
+    const { network, journal } = this.#context;
+    return this.#context.step(end.node, tagOf('handshake', end), () => {
+      journal.noteArrival(end, end.inbox.slice(0, 1), 'apart');
+      network.shakeHands(end, this.#context.taskAt(end.node));
+    });
   }
 
   #deliver(end: End, framing: Framing): void {

@@ -46,10 +46,11 @@ function overtakings(point: ChoicePoint, { clock }: Context, order: UsualOrder):
     return [...clock.tiesOf(point.alarm), ...(point.arrival?.steps() ?? [])];
   if (point.kind !== 'arrival') return [];
   const { end } = point.arrival;
-  // To delay that equals delaying the attempt to connect, or the first write.
+  // To delay that equals delaying the attempt to connect, the server's handler or the first write.
   if (end?.inbox[0]?.kind === 'accepted') return [];
   return [
     ...order.delays.beginnings(point.arrival),
+    ...order.delays.lateAccepts(point.arrival),
     ...(end ? order.deliveries.earlyResets(end) : []),
   ];
 }

@@ -21,6 +21,7 @@ export class EventLoop {
   readonly #execution: Execution;
   readonly #network: Network;
   #first: (() => void) | undefined;
+  #extension: (() => void) | undefined;
 
   constructor(execution: Execution, network: Network) {
     this.#execution = execution;
@@ -39,6 +40,11 @@ export class EventLoop {
   /** Makes this the first callback of the present step. */
   begin(callback: () => void): void {
     this.#first = callback;
+  }
+
+  /** Lets more arrive in the first poll phase of the present step, after the reads that it has already. */
+  extendPoll(arrive: () => void): void {
+    this.#extension = arrive;
   }
 
   /** @throws ModelError if the code has used something that Holds rejects */
@@ -68,21 +74,37 @@ export class EventLoop {
 
   /** Yields after each callback that it runs. */
   *#callbacks(): Generator<void> {
-    const first = this.#first;
-    this.#first = undefined;
-    if (first) yield first();
+    yield* this.#runFirst();
     const { queues } = this.#network;
     for (let spins = 0, isBusy = true; isBusy; ) {
       const hasRun = yield* this.#runAll(queues.pending.splice(0));
       const hasRead = yield* this.#poll();
+      const hasExtended = yield* this.#runExtension();
       // libuv completes a shutdown before the immediates of the same iteration.
       const hasCompleted = yield* this.#runAll(queues.pending.splice(0));
       const spinning = yield* this.#immediates();
       const hasClosed = yield* this.#runAll(queues.closing.splice(0).reverse());
-      isBusy = hasRun || hasRead || hasCompleted || hasClosed || spinning !== undefined;
+      isBusy =
+        hasRun || hasRead || hasExtended || hasCompleted || hasClosed || spinning !== undefined;
       spins = hasRead ? 0 : spins + 1;
       if (spins > MAX_ITERATIONS) return this.#execution.environment.reject(neverIdle(spinning));
     }
+  }
+
+  *#runFirst(): Generator<void> {
+    const first = this.#first;
+    this.#first = undefined;
+    if (first) yield first();
+  }
+
+  *#runExtension(): Generator<void, boolean> {
+    const arrive = this.#extension;
+    if (arrive === undefined) return false;
+    this.#extension = undefined;
+    arrive();
+    yield* this.#runFirst();
+    yield* this.#poll();
+    return true;
   }
 
   *#runAll(queue: readonly QueuedCallback[]): Generator<void, boolean> {

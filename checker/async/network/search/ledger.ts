@@ -7,6 +7,7 @@ import { sumOf } from '../../../language/collections.ts';
  * - `early`: the deviation in which a request begins early, or out of turn.
  * - `draw`: an extreme random number.
  * - `variation`: another framing.
+ * - `turn`: the variation in which two segments arrive in one turn of the event loop.
  * - `reorder`: the request of another node first.
  * - `fault`: a step that spends the budget of a fault, or follows from one.
  * - `harsh`: the choice that a fault is silent, or ends inside a write.
@@ -17,6 +18,7 @@ export type Cost =
   | 'early'
   | 'draw'
   | 'variation'
+  | 'turn'
   | 'reorder'
   | 'fault'
   | 'harsh'
@@ -25,6 +27,7 @@ export type Cost =
 /** A step with one of these costs has the listed ones too. */
 const INCLUDES: Partial<Record<Cost, readonly Cost[]>> = {
   early: ['deviation'],
+  turn: ['variation'],
   stall: ['fault', 'harsh'],
 };
 
@@ -63,6 +66,7 @@ export class Ledger {
     early: 0,
     draw: 0,
     variation: 0,
+    turn: 0,
     reorder: 0,
     fault: 0,
     harsh: 0,

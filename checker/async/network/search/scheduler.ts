@@ -8,6 +8,7 @@ import type { Context } from './context.ts';
 import { deviationsAt } from './deviations.ts';
 import { Faults } from './faults.ts';
 import { isDisturbing } from './ledger.ts';
+import { SharedTurns } from './shared-turns.ts';
 import { type ChoicePoint, type Step, withCost } from './step.ts';
 import { UsualOrder } from './usual-order.ts';
 
@@ -15,6 +16,7 @@ export class NetworkScheduler {
   readonly order: UsualOrder;
   readonly #context: Context;
   readonly #faults: Faults;
+  readonly #turns: SharedTurns;
   /** Undefined while a question is open. */
   #point: ChoicePoint | undefined;
   /** The point that follows the question about waits. */
@@ -28,6 +30,7 @@ export class NetworkScheduler {
     this.#context = context;
     this.#faults = new Faults(context);
     this.order = new UsualOrder(context);
+    this.#turns = new SharedTurns(context, this.order.delays);
   }
 
   /** Returns the step that is forced: it has no alternative, not even one with an extreme random number, and spends no budget. */
@@ -87,6 +90,7 @@ export class NetworkScheduler {
       phase === 'requests' &&
       (ledger.left > 0 ||
         this.#faults.hasBudget ||
+        this.#turns.isPossible ||
         requests.hasMore ||
         delays.held.length > 0 ||
         stalls.isActive ||
@@ -107,12 +111,14 @@ export class NetworkScheduler {
     // The order of the requests and the end of a stall is the essence of that fault, so it is no variation.
     const isStalled = point.kind === 'idle' && order.stalls.isActive;
     const events = [...(isStalled ? usual.map((step) => [step]) : [usual]), ...releases];
-    return [
+    const steps = [
       ...events.flatMap((steps) => steps.slice(0, 1)),
       ...events.flatMap((steps) => withCost('variation', steps.slice(1))),
+      ...(this.#isOpen ? this.#turns.stepsAt(point) : []),
       ...(this.#isOpen ? deviationsAt(point, context, order, this.#followsDisturbance) : []),
       ...(this.#isOpen ? this.#faults.stepsAt(point, usual[0]) : []),
     ].filter(({ cost }) => context.ledger.affords(cost));
+    return context.ledger.left > 0 ? steps : withDefault(steps);
   }
 
   /** The search tries a `choice` sooner than the other kinds. A harsh one only varies a fault that is late in its queue already. */
@@ -144,4 +150,17 @@ export class NetworkScheduler {
       clock.needsOrigins = false;
     }
   }
+}
+
+/**
+ * With no preemption left, a point may offer only variations. A saved schedule that names none of them takes the usual step there, and
+ * does not take the name of a later request for an early one.
+ */
+function withDefault(steps: readonly Step[]): readonly Step[] {
+  const [usual, ...others] = steps.map((step) =>
+    step.cost === 'early' ? { ...step, tag: 'early' } : step,
+  );
+  if (usual === undefined || others.length === 0) return steps;
+  const isDefault = others.every(({ cost }) => cost && cost !== 'fault' && cost !== 'stall');
+  return [{ ...usual, isDefault }, ...others];
 }

@@ -59,7 +59,8 @@ export interface Arrival {
 /** What happens next in the usual order. */
 type Next =
   | { readonly kind: 'start'; readonly task: Task }
-  | { readonly kind: 'arrival'; readonly arrival: Arrival }
+  /** Its rivals are the other arrivals of the same node. */
+  | { readonly kind: 'arrival'; readonly arrival: Arrival; readonly rivals: readonly Arrival[] }
   /** It has an arrival if one could come first without any time passing. */
   | { readonly kind: 'alarm'; readonly alarm: Alarm; readonly arrival?: Arrival | undefined }
   /** A delay ends, because no more time may pass. */

@@ -3,7 +3,7 @@
  * options, events and errors of `node:net` and `node:http` are the real ones.
  */
 
-import type { Socket } from 'node:net';
+import type { Server, Socket } from 'node:net';
 import { rejectUse } from '../../runtime/runtime.ts';
 import { binding, findSymbol, statusOf } from './node-internals.ts';
 import type { Address, End, Timeouts } from './tcp.ts';
@@ -264,12 +264,14 @@ export function timeoutsOf(socket: Socket): Timeouts | undefined {
 export class ListenerHandle extends Handle {
   /** Node.js sets this. */
   onconnection: (status: number, handle: SocketHandle) => void = () => {};
+  readonly server: Server;
   #address: Address;
   #isListening = false;
 
-  constructor(host: Host, address: Address) {
+  constructor(host: Host, address: Address, server: Server) {
     super(host);
     this.#address = address;
+    this.server = server;
   }
 
   /** Gives the server a connection. */

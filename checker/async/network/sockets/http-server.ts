@@ -1,7 +1,7 @@
 /** Lets the options `headersTimeout` and `requestTimeout` of `node:http` follow the virtual clock. Its native code reads the real one. */
 
 import type { Server } from 'node:http';
-import type { Socket } from 'node:net';
+import type { Server as NetServer, Socket } from 'node:net';
 import { HOLDS, runAs } from '../../runtime/live-context.ts';
 import { timeoutsOf } from './handles.ts';
 import type { Machine } from './network.ts';
@@ -26,6 +26,10 @@ export function replaceHttpServers(patches: ReplacedMethods, current: () => Mach
     return original(...args);
   });
 }
+
+/** Whether the code learns of a connection only with its first bytes. Node.js and `watchRequests` have one listener each. */
+export const awaitsRequests = (server: NetServer): boolean =>
+  server instanceof http.Server && server.listenerCount('connection') <= 2;
 
 const isConnectionTracking = ({ name }: { readonly name: string }): boolean =>
   name === 'setupConnectionsTracking';

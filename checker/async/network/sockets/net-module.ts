@@ -64,11 +64,11 @@ function replaceListen(patches: ReplacedMethods, current: () => Machine): void {
       if (Reflect.get(options, name)) rejectUse(`the option ${name}`, 'Leave it out in the check.');
     return withNodeNames(current(), 'listens on', options.host, () => original(...args));
   });
-  patches.replace(prototype, '_listen2', (server, args, original) => {
+  patches.replace(prototype, '_listen2', (server: Server, args, original) => {
     const [address, port] = args;
     const local = { address: String(address ?? '::'), port: Number(port) };
     if (!Reflect.get(server, '_handle'))
-      Reflect.set(server, '_handle', new ListenerHandle(current(), local));
+      Reflect.set(server, '_handle', new ListenerHandle(current(), local, server));
     return original(...args);
   });
 }

@@ -19,6 +19,8 @@ test.each<[Cost[], number]>([
   [['fault', 'harsh', 'fault', 'harsh'], 1],
   [['fault', 'harsh', 'variation', 'reorder'], 1],
   [['reorder', 'fault'], 1],
+  [['turn', 'deviation'], 1],
+  [['fault', 'turn'], 1],
   [['reorder', 'fault', 'early'], 1],
   [['reorder', 'fault', 'deviation'], 2],
   [['variation', 'fault', 'early'], 2],
