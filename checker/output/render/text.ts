@@ -94,15 +94,16 @@ function emsOf(character: string): number {
   return character < '\u2000' ? 0.63 : 1;
 }
 
-/** Splits a word into chunks that fit a width. */
+/** Splits a word into chunks that fit a width, after a comma where possible, as in JSON. */
 function splitWord(word: string, style: TextStyle, width: number): readonly string[] {
   if (textWidth(word, style) <= width) return [word];
   const chunks: string[] = [];
   let chunk = '';
   for (const character of word) {
-    if (chunk !== '' && textWidth(`${INDENT}${chunk}${character}`, style) > width) {
-      chunks.push(chunk);
-      chunk = '';
+    while (chunk !== '' && textWidth(`${INDENT}${chunk}${character}`, style) > width) {
+      const end = chunk.lastIndexOf(',') + 1 || chunk.length;
+      chunks.push(chunk.slice(0, end));
+      chunk = chunk.slice(end);
     }
     chunk += character;
   }

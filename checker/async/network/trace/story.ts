@@ -20,7 +20,13 @@ export function storyOf(journal: Journal, { tasks }: Execution, first: StateJson
   const { initial: start, lines, heartbeats } = fold(journal, processes, first);
   const initial = withoutSecrets(start);
   const writes = lines.flatMap(({ sent }) => sent.filter(isArrow));
-  const writer = new StoryWriter(initial, shortenerFor(writes.map(({ text }) => text)));
+  const writer = new StoryWriter(
+    initial,
+    shortenerFor(
+      writes.map(({ text }) => text),
+      processes,
+    ),
+  );
   for (const line of lines)
     writer.add({ ...line, text: redactProse(line.text), state: withoutSecrets(line.state) });
   const { steps, remedy } = writer;

@@ -111,7 +111,10 @@ describe('between the end of a socket and its close', () => {
       }
     };
     const { tasks } = inMemory(retry, () => net.createServer((socket) => socket.resume()));
-    const { counterexample } = await checkNodes(tasks, () => true, { preemptions: 0, maxSteps: 30 });
+    const { counterexample } = await checkNodes(tasks, () => true, {
+      preemptions: 0,
+      maxSteps: 30,
+    });
     expect(counterexample?.text).toMatch(/client\.act waits forever/);
     expect(counterexample?.text).not.toContain('in one turn');
     expect(counterexample?.trace.steps.length).toBeLessThan(20);

@@ -234,15 +234,15 @@ describe('the text of writes', () => {
 });
 
 describe('a long message', () => {
-  const shortened = (...texts: readonly string[]) => texts.map(shortenerFor(texts));
+  const shortened = (...texts: readonly string[]) => texts.map(shortenerFor(texts, ['ann']));
   const append = (commit: number) =>
-    `‹${JSON.stringify({ kind: 'append', cluster: 'production', region: 'north', entries: [], commit })}›`;
+    `‹${JSON.stringify({ from: 'ann', cluster: 123456789, region: 987654321, kind: 'append', entries: [], commit })}›`;
 
   test('keeps its kind, and the fields in which it differs from the others', () => {
     expect(shortened(append(1), append(2))).toMatchInlineSnapshot(`
       [
-        "‹{kind:"append",cluster:"production",…commit:1}›",
-        "‹{kind:"append",cluster:"production",…commit:2}›",
+        "‹{from:ann,cluster:123456789,…kind:append,…commit:1}›",
+        "‹{from:ann,cluster:123456789,…kind:append,…commit:2}›",
       ]
     `);
   });

@@ -12,6 +12,14 @@ test('breaks between words, and indents later lines', () => {
   ]);
 });
 
+test('breaks a long word after a comma', () => {
+  expect(wrapText('{kind:append,term:12,commit:3}', style, 100).lines).toEqual([
+    '{kind:append,',
+    '\u00a0\u00a0term:12,',
+    '\u00a0\u00a0commit:3}',
+  ]);
+});
+
 test('no line is too wide, and no text is lost', () => {
   fc.assert(
     fc.property(fc.array(fc.stringMatching(/^[a-zA-Z→]{1,30}$/), { maxLength: 6 }), (words) => {
