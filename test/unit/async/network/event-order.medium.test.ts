@@ -81,7 +81,7 @@ describe('between the end of a socket and its close', () => {
     ['another socket ends', leaving((bob) => bob.destroy())],
   ] as const;
 
-  test.each([...CASES, ['a client connects', leaving((_, dial) => dial())]])(
+  test.each([...CASES, ['a client connects', leaving((_, dial) => dial())] as const])(
     '%s, without a preemption',
     async (_, client) => {
       const { tasks, logged } = inMemory(client);
