@@ -61,12 +61,12 @@ export async function replaySchedule(
 }
 
 /**
- * A schedule without its timers. Older ones also lack the choice of full waits, the suffix for equal statements, and some ordinary exits of
- * crashed nodes.
+ * A schedule without its timers. Older ones also lack the choice of full waits, the suffix for equal statements, some ordinary exits of
+ * crashed nodes, and the usual steps of a network's optional choices.
  */
 const essentials = (schedule: Trace['schedule']) =>
   schedule
-    ?.filter((key) => !/^wait(:full)?$|:exit$|:timer(#\d+)?$/.test(key))
+    ?.filter((key) => !/^wait(:full)?$|:exit$|:usual$|:timer(#\d+)?$/.test(key))
     .map((key) => key.replace(/:by-age$/, ''));
 
 export const isSameSchedule = (left: Trace['schedule'], right: Trace['schedule']): boolean =>

@@ -8,6 +8,7 @@ import type { Context } from './context.ts';
 import { deviationsAt } from './deviations.ts';
 import { Faults } from './faults.ts';
 import { isDisturbing } from './ledger.ts';
+import { withOptionalChoice } from './optional-choices.ts';
 import { SharedTurns } from './shared-turns.ts';
 import { type ChoicePoint, type Step, withCost } from './step.ts';
 import { UsualOrder } from './usual-order.ts';
@@ -118,7 +119,7 @@ export class NetworkScheduler {
       ...(this.#isOpen ? deviationsAt(point, context, order, this.#followsDisturbance) : []),
       ...(this.#isOpen ? this.#faults.stepsAt(point, usual[0]) : []),
     ].filter(({ cost }) => context.ledger.affords(cost));
-    return context.ledger.left > 0 ? steps : withDefault(steps);
+    return context.ledger.left > 0 ? steps : withOptionalChoice(steps, context.ledger);
   }
 
   /** The search tries a `choice` sooner than the other kinds. A harsh one only varies a fault that is late in its queue already. */
@@ -150,17 +151,4 @@ export class NetworkScheduler {
       clock.needsOrigins = false;
     }
   }
-}
-
-/**
- * With no preemption left, a point may offer only variations. A saved schedule that names none of them takes the usual step there, and
- * does not take the name of a later request for an early one.
- */
-function withDefault(steps: readonly Step[]): readonly Step[] {
-  const [usual, ...others] = steps.map((step) =>
-    step.cost === 'early' ? { ...step, tag: 'early' } : step,
-  );
-  if (usual === undefined || others.length === 0) return steps;
-  const isDefault = others.every(({ cost }) => cost && cost !== 'fault' && cost !== 'stall');
-  return [{ ...usual, isDefault }, ...others];
 }
