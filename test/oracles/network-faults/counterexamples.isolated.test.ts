@@ -57,6 +57,25 @@ describe('a write that a partition has held overwrites a newer one', () => {
 describe('a paused server accepts a connection, and then fires a timer before it reads what has arrived', () => {
   const WRONG = ['join', 'connected', 'evicted', 'leave'];
 
+  async function inMemory(pause: number) {
+    const events: string[] = [];
+    const note = (event: string) => void events.push(event);
+    const tasks = {
+      registry() {
+        events.length = 0;
+        registry(net, note).listen(PORT);
+      },
+      member: () => ({ visit: member(dialNode, note) }),
+    };
+    const isRight = () => events.join() !== WRONG.join();
+    return checkNodes(tasks, isRight, { pause, preemptions: 0 });
+  }
+
+  test('in memory, and only with the pause', async () => {
+    expect((await inMemory(1)).counterexample?.text).toMatch(/registry +is paused/);
+    expect((await inMemory(0)).verdict).toBe('HOLDS');
+  });
+
   test.runIf(process.platform === 'linux')('after SIGSTOP', { retry: 2 }, async () => {
     const events: string[] = [];
     const note = (event: string) => void events.push(event);
