@@ -52,7 +52,7 @@ export class RequestMoments {
       kind === 'change' ? time : [],
     );
     if (times.some((time) => stepsUntil(time) > MAX_WAITING_STEPS))
-      this.#runner.caveats.add(OUT_OF_REACH);
+      this.#runner.evidence.caveats.add(OUT_OF_REACH);
     this.#cheap.set(
       key,
       times.filter((time) => stepsUntil(time) <= CHEAP_STEPS),

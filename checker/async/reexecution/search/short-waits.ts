@@ -16,8 +16,6 @@ import { type Choice, signatureOf } from './schedules.ts';
 const MAX_REPETITIONS = 16;
 
 export class ShortWaits {
-  /** Whether any execution has had them. */
-  hasOccurred = false;
   readonly #invariants: readonly string[];
   /** How often each property has caused a repetition. */
   readonly #repetitions = new Map<string, number>();

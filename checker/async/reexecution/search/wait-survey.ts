@@ -100,7 +100,7 @@ export class WaitSurvey {
     if (this.#isOnNetwork) return this.#releaseLateRequests(mustStop);
     const phases = this.#hasReadings ? await this.#findPhases(isUndecided, mustStop) : [];
     if (!this.#hasTimers && phases.length === 0 && (await this.ignoresTime(isUndecided, mustStop)))
-      return void this.#runner.caveats.add(PROBED);
+      return void this.#runner.evidence.caveats.add(PROBED);
     const changes = this.#hasReadings ? await this.#findChanges(mustStop) : undefined;
     this.#runner.changes = changes && { ...changes, phases };
     this.#schedules.releaseWaits();

@@ -1,0 +1,56 @@
+/** Keeps all that the executions of a search have shown, apart from verdicts and counts. */
+
+import { type Finding, findingKey } from '../../../language/findings/finding.ts';
+import { RandomChoices } from '../../../language/sources/random-choices.ts';
+import type { Configuration } from '../../../language/spec/configuration.ts';
+import type { Intentions } from '../../tasks/failures.ts';
+import { TaskOutcomes } from '../../tasks/task-outcomes.ts';
+import type { CheckSession } from '../session.ts';
+import { FalsyResults } from './falsy-results.ts';
+import { KnownFields } from './known-fields.ts';
+
+export class ExecutionEvidence {
+  readonly caveats = new Set<string>();
+  /** The findings of single executions, by their keys. */
+  readonly findings = new Map<string, Finding>();
+  /** The tasks that exceeded the bound on their steps, each with its own warning if only a timer was to blame. */
+  readonly prunedTasks = new Map<string, Finding | undefined>();
+  readonly outcomes: TaskOutcomes;
+  /** Those of the executions with short waits, on which no warning may rest. */
+  readonly provisionalOutcomes: TaskOutcomes;
+  readonly fields: KnownFields;
+  readonly falsyResults = new FalsyResults();
+  readonly randomChoices = new RandomChoices();
+  /** For the path of each result of a fake, in how many executions its methods have been observed. */
+  readonly observations = new Map<string, number>();
+  /** Whether a task has made a request, and whether one has started a timer that fired. */
+  hasRequests = false;
+  hasTimers = false;
+  /** Whether any execution has come to a regular end, where `atEnd` is evaluated. */
+  hasReachedEnd = false;
+  /** Whether any execution on a network has had short waits. */
+  hasShortWaits = false;
+
+  constructor(intentions: Intentions, fields = new KnownFields()) {
+    this.outcomes = new TaskOutcomes(intentions);
+    this.provisionalOutcomes = new TaskOutcomes(intentions);
+    this.fields = fields;
+  }
+
+  /** Of the findings with one key, the first that voids a pass is kept, or else the first. */
+  report(findings: readonly Finding[]): void {
+    for (const item of findings) {
+      const known = this.findings.get(findingKey(item));
+      if (!known || (item.voidsPass && !known.voidsPass)) this.findings.set(findingKey(item), item);
+    }
+  }
+}
+
+export const intentionsOf = (
+  { properties, unchecked = [], accept }: Configuration,
+  { taskNames }: CheckSession,
+): Intentions => ({
+  tasks: taskNames,
+  accept,
+  isSerial: [...properties, ...unchecked].some(({ serial }) => serial),
+});
