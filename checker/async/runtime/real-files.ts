@@ -16,7 +16,7 @@ import { shared } from './shared.ts';
 const KINDS = ['read', 'stat', 'list', 'append', 'write'] as const;
 
 type Kind = (typeof KINDS)[number];
-type Access = { readonly kind: Kind; readonly path: string };
+type Access = { readonly kind: Kind; readonly path: string; readonly isTask: boolean };
 type Args = readonly unknown[];
 
 /** The paths or descriptors that a call accesses in each way. */
@@ -50,10 +50,25 @@ const ACCESSES: readonly [string[], (args: Args) => Files][] = [
   ],
 ];
 
-/** The accesses of the tasks in the running check. */
+/** The accesses in the running check. */
 const accesses = shared('holds.files', () => new Map<string, Access>());
 
-export const forgetFiles = (): void => accesses.clear();
+const sharing = shared('holds.sharedFiles', () => ({ isWatched: false, isFound: false }));
+
+export function forgetFiles(): void {
+  accesses.clear();
+  watchAllFiles(false);
+}
+
+/** Says whether to note the accesses of `world`, fakes and properties too. These may write and read a file, but only in one process. */
+export function watchAllFiles(isWatched: boolean): void {
+  Object.assign(sharing, { isWatched, isFound: false });
+}
+
+/** Whether the code has both changed and read a file since `watchAllFiles`. */
+export const hasSharedFile = (): boolean => sharing.isFound;
+
+export const countFileAccesses = (): number => accesses.size;
 
 export function watchFiles(): void {
   const native: object = Object(Reflect.apply(Reflect.get(process, 'binding'), process, ['fs']));
@@ -94,18 +109,22 @@ function noteAll(runtime: Runtime, files: Files): void {
 function note({ live }: Runtime, kind: Kind, file: unknown): void {
   if (file === 1 || file === 2) return;
   if (live === undefined && OBSERVES[kind].length === 0) rejectUse('the file system');
-  if (!live?.isTask) return;
+  const isTask = live?.isTask === true;
+  if (!isTask && !(live && sharing.isWatched)) return;
   const path = runAsChecker(() => realPathOf(file));
-  if (path === undefined || accesses.has(`${kind} ${path}`)) return;
+  const key = `${isTask} ${kind} ${path}`;
+  if (path === undefined || accesses.has(key)) return;
   if ((kind === 'stat' || kind === 'list') && isRemovingOrCopying()) return;
-  const access = { kind, path };
-  const other = [...accesses.values()].find(
+  const access = { kind, path, isTask };
+  const conflicts = [...accesses.values()].filter(
     (one) => observes(access, one) || observes(one, access),
   );
+  sharing.isFound ||= conflicts.length > 0;
+  const other = conflicts.find((one) => isTask && one.isTask);
   // Of a folder and a file inside it, the message names the file.
   if (other)
     abortSearch(runAsChecker(() => bothWays(other.path.startsWith(path) ? other.path : path)));
-  accesses.set(`${kind} ${path}`, access);
+  accesses.set(key, access);
 }
 
 /** A change of a folder changes all that is below it, and a change of a file shows in the list of its folder. */

@@ -1,7 +1,7 @@
 /** Finds how much memory and how many cores searches may use, respecting the limits of a container. */
 
 import { readFileSync } from 'node:fs';
-import { availableParallelism, totalmem } from 'node:os';
+import { availableParallelism, loadavg, totalmem } from 'node:os';
 import { ignoringErrors } from '../../language/errors.ts';
 
 /** The memory of the machine, or the limit of its container, in megabytes. */
@@ -33,6 +33,10 @@ export function allowedCores(read = readOrEmpty, cores = availableParallelism())
   });
   return Math.max(1, Math.min(cores, ...allowed));
 }
+
+/** Whether this process may use a second core, and the load of the last minute leaves half of one free. Windows reports no load. */
+export const hasIdleCore = (): boolean =>
+  allowedCores() > 1 && (loadavg()[0] ?? 0) < availableParallelism() - 0.5;
 
 function readOrEmpty(file: string): string {
   // The file is missing on other systems, and outside a container.

@@ -13,6 +13,8 @@ export class RandomChoices {
     if (!this.#firstUses.has(source)) this.#firstUses.set(source, callerLocation());
   };
 
+  toJSON = (): unknown => [...this.#firstUses.keys()];
+
   findings(): readonly Finding[] {
     return Array.from(this.#firstUses, ([source, locate]) => ({
       code: 'random-not-explored',

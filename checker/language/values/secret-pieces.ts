@@ -20,6 +20,8 @@ let pieces = new Map<string, string>();
 
 export const hasPieces = (): boolean => pieces.size > 0;
 
+export const countPieces = (): number => pieces.size;
+
 export const forgetPieces = (): void => pieces.clear();
 
 export function notePieces(more: SecretStrings): void {

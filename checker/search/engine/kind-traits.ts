@@ -9,6 +9,8 @@ interface KindTraits {
   readonly method?: readonly string[];
   /** Whether each of its states stands for many. Its counts are then not added to others, and its traces need not be the shortest. */
   readonly isSymbolic?: true;
+  /** What `--strategy parallel` divides it among, if not threads. */
+  readonly worker?: string;
 }
 
 export const KIND_TRAITS: Readonly<Record<SearchKindName, KindTraits>> = {
@@ -17,6 +19,7 @@ export const KIND_TRAITS: Readonly<Record<SearchKindName, KindTraits>> = {
   covering: { unit: 'covering state', method: ['covering search'], isSymbolic: true },
   reexecution: {
     unit: 'execution',
+    worker: 'core',
     method: ['re-execution', 'fewest preemptions and faults first'],
   },
 };

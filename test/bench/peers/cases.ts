@@ -89,8 +89,15 @@ export const PEER_CASES: Readonly<Record<string, PeerCase>> = {
   },
 };
 
+/** Real code has no model for TLC. */
+export interface ParallelCase extends Partial<PeerCase> {
+  readonly holds: string;
+  /** The folder of the file in `holds`, if that needs the packages of the folder's `package.json`. */
+  readonly project?: string;
+}
+
 /** The cases of `--parallel`, by name. Each takes Holds over half a minute in one thread. */
-export const PARALLEL_CASES: Readonly<Record<string, PeerCase>> = {
+export const PARALLEL_CASES: Readonly<Record<string, ParallelCase>> = {
   'objects and arrays: saga': {
     holds: `${MODELS}/saga.ts --set orders=4,depth=6`,
     tlc: { module: 'Saga' },
@@ -99,4 +106,6 @@ export const PARALLEL_CASES: Readonly<Record<string, PeerCase>> = {
     holds: `${MODELS}/mongo-reconfig.ts --set servers=4,oplog=false,maxTerm=3 --symmetry on`,
     tlc: { module: 'MongoReconfig', config: 'LongMongoReconfig' },
   },
+  'real code: a chat on ws': { holds: 'chat.mts', project: 'test/e2e/package/network-packages' },
+  'real code: Paxos on node:net': { holds: `${MODELS}/paxos-cluster.ts` },
 };

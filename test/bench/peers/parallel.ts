@@ -1,8 +1,11 @@
-/** Compares the wall times of long searches in one thread, in two threads, and in TLC with two workers. */
+/** Compares the wall times of long searches on one core, on two, and in TLC with two workers. */
+import { copyFileSync, mkdtempSync, rmSync, symlinkSync } from 'node:fs';
+import { join } from 'node:path';
 import { UsageError } from '../../../checker/language/errors.ts';
+import { installedPackages } from '../../e2e/package/harnesses.ts';
 import { captionOf, headerOf, lineOf, twoDigits, writeBlock } from '../figures.ts';
 import { run, warmUp } from '../run.ts';
-import type { PeerCase } from './cases.ts';
+import type { ParallelCase } from './cases.ts';
 import { type Peer, type PeerPaths, tlcPeer } from './checkers.ts';
 import { agreedCountOf, type Search, usageOf, versionsOf } from './compare.ts';
 
@@ -18,14 +21,35 @@ const CHECKERS = [...Object.keys(STRATEGIES), 'TLC'];
 
 const HEADER = headerOf(['case'], ['states', ...CHECKERS, 'bfs ÷ parallel', 'TLC ÷ parallel']);
 
-async function* takeTurns(args: string, tlc: Peer, rounds: number): AsyncGenerator<Search> {
+/** Runs a case that needs packages in a temporary folder beside them. */
+async function* searchesOf(
+  { holds, project }: ParallelCase,
+  tlc: Peer | undefined,
+  rounds: number,
+) {
+  if (project === undefined) return yield* takeTurns(holds, tlc, rounds);
+  const folder = mkdtempSync(join('test', '.bench-'));
+  try {
+    symlinkSync(installedPackages(project), join(folder, 'node_modules'));
+    copyFileSync(join(project, holds), join(folder, holds));
+    yield* takeTurns(join(folder, holds), tlc, rounds);
+  } finally {
+    rmSync(folder, { recursive: true });
+  }
+}
+
+async function* takeTurns(
+  args: string,
+  tlc: Peer | undefined,
+  rounds: number,
+): AsyncGenerator<Search> {
   for (const options of Object.values(STRATEGIES)) await warmUp(`${args} ${options}`);
   for (let round = 0; round < rounds; round++) {
     for (const [checker, options] of Object.entries(STRATEGIES)) {
       const { report, ...usage } = await run(`${args} ${options}`);
       yield { checker, states: report.states, ...usage };
     }
-    if ('run' in tlc) yield { checker: tlc.name, ...tlc.run() };
+    if (tlc && 'run' in tlc) yield { checker: tlc.name, ...tlc.run() };
   }
 }
 
@@ -50,21 +74,21 @@ export function parallelRowOf(name: string, searches: readonly Search[]): string
 
 /** Prints each run as soon as it ends, and then a Markdown table. */
 export async function compareParallelSearches(
-  cases: readonly (readonly [name: string, model: PeerCase])[],
+  cases: readonly (readonly [name: string, model: ParallelCase])[],
   rounds: number,
   options: PeerPaths & { readonly write?: true },
 ): Promise<void> {
   const lines = [HEADER];
   const all: Search[] = [];
   for (const [name, model] of cases) {
-    const tlc = tlcPeer(model.tlc, options, WORKERS);
-    if ('skipped' in tlc) {
+    const tlc = model.tlc && tlcPeer(model.tlc, options, WORKERS);
+    if (tlc && 'skipped' in tlc) {
       if (options.write) throw new UsageError(`--write needs TLC: ${tlc.skipped}`);
       console.log(`Skipped TLC for '${name}': ${tlc.skipped}.`);
     }
     console.log(name);
     const searches: Search[] = [];
-    for await (const search of takeTurns(model.holds, tlc, rounds)) {
+    for await (const search of searchesOf(model, tlc, rounds)) {
       console.log(describeSearch(search));
       searches.push(search);
     }

@@ -1,14 +1,26 @@
-/** Keeps all that the executions of a search have shown, apart from verdicts and counts. */
+/**
+ * Keeps all that the executions of a search have shown, apart from verdicts and counts. A child process reports only that this has changed,
+ * so a warning that rested on anything else would be lost with `--strategy parallel`.
+ */
 
+import { InternalError } from '../../../language/errors.ts';
 import { type Finding, findingKey } from '../../../language/findings/finding.ts';
 import { RandomChoices } from '../../../language/sources/random-choices.ts';
 import type { Configuration } from '../../../language/spec/configuration.ts';
+import { isObject } from '../../../language/validators.ts';
+import { isPlain } from '../../../language/values/canonical-key.ts';
+import { countPieces } from '../../../language/values/secret-pieces.ts';
+import { placeholders } from '../../../language/values/secrets.ts';
+import { inputDigests } from '../../../search/purity/external-inputs.ts';
+import { countFileAccesses } from '../../runtime/real-files.ts';
 import type { Intentions } from '../../tasks/failures.ts';
 import { TaskOutcomes } from '../../tasks/task-outcomes.ts';
+import type { NetworkSession } from '../network-session.ts';
 import type { CheckSession } from '../session.ts';
 import { FalsyResults } from './falsy-results.ts';
 import { KnownFields } from './known-fields.ts';
 
+/** Each field is public, and is plain data, a set, a map or an object with `toJSON`, so `summaryOf` covers a new one too. */
 export class ExecutionEvidence {
   readonly caveats = new Set<string>();
   /** The findings of single executions, by their keys. */
@@ -54,3 +66,23 @@ export const intentionsOf = (
   accept,
   isSerial: [...properties, ...unchecked].some(({ serial }) => serial),
 });
+
+/** A string that changes whenever an execution adds to the evidence, to that of the network, or to what this process has read. */
+export const summaryOf = (evidence: ExecutionEvidence, network?: NetworkSession): string =>
+  JSON.stringify(
+    {
+      search: { ...evidence },
+      network: network?.evidence,
+      inputs: inputDigests(),
+      secrets: [placeholders(), countPieces()],
+      files: countFileAccesses(),
+    },
+    visibly,
+  );
+
+/** JSON would write all of these as `{}`. */
+function visibly(name: string, value: unknown): unknown {
+  if (value instanceof Set || value instanceof Map) return [...value];
+  if (!isObject(value) || Array.isArray(value) || isPlain(value)) return value;
+  throw new InternalError(`the evidence ${name} may have private fields, so it needs toJSON`);
+}

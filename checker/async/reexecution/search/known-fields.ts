@@ -49,6 +49,8 @@ export class KnownFields {
     }
   }
 
+  toJSON = (): unknown => [[...this.classes.keys()], this.#groups];
+
   #noteTables(database: string, tables: object): void {
     for (const [table, [row = {}]] of Object.entries(tables)) {
       this.#add(this.groupOf(database), table);

@@ -47,6 +47,21 @@ interface ProbedWaits {
   readonly length?: number;
 }
 
+/** All that the survey needs of one execution, which may have run in another process. */
+export interface ClockUse {
+  readonly hasTimers: boolean;
+  readonly readings: number;
+  readonly outcome: string | undefined;
+}
+
+export async function clockUseOf(execution: Execution, needsOutcome: boolean): Promise<ClockUse> {
+  const { hasTimers } = execution.waits;
+  const isIgnored = execution.environment.network || execution.isImpossible;
+  const readings = isIgnored ? 0 : readingsOf(execution);
+  const isProbed = needsOutcome && readings > 0 && !hasTimers;
+  return { hasTimers, readings, outcome: isProbed ? await outcomeOf(execution) : undefined };
+}
+
 export class WaitSurvey {
   readonly #runner: Runner;
   readonly #prober: Runner;
@@ -75,21 +90,24 @@ export class WaitSurvey {
     return this.#schedules.heldWaits[0]?.level !== undefined;
   }
 
+  /** Whether the probe may still be needed. */
+  get needsOutcomes(): boolean {
+    return !this.#hasTimers;
+  }
+
   /** Call it at the end of each execution. */
   async note(execution: Execution, last: Choice | undefined): Promise<void> {
-    const { waits, environment } = execution;
-    this.#hasTimers ||= waits.hasTimers;
-    this.#hasServers = environment.hasServers;
-    const readings = readingsOf(execution);
-    if (readings === 0 || environment.network || execution.isImpossible) return;
-    this.#hasReadings = true;
-    if (this.#hasTimers || this.#schedules.heldWaits.length === 0) return;
-    const text = await outcomeOf(execution);
-    this.#executions.push({
-      last,
-      readings,
-      outcome: getOrCreate(this.#outcomes, text, () => text),
-    });
+    this.#hasServers = execution.environment.hasServers;
+    const needsOutcome = this.needsOutcomes && this.#schedules.heldWaits.length > 0;
+    this.add(await clockUseOf(execution, needsOutcome), last);
+  }
+
+  add({ hasTimers, readings, outcome: text }: ClockUse, last: Choice | undefined): void {
+    this.#hasTimers ||= hasTimers;
+    this.#hasReadings ||= readings > 0;
+    if (text === undefined || this.#schedules.heldWaits.length === 0) return;
+    const outcome = getOrCreate(this.#outcomes, text, () => text);
+    this.#executions.push({ last, readings, outcome });
   }
 
   /** Queues the waits, unless the probe finds that they change nothing. @param isUndecided whether a property has no verdict yet */

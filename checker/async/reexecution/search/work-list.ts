@@ -43,6 +43,11 @@ export class WorkList<Entry> {
     return group && { deviations: group.deviations, waits: group.waits };
   }
 
+  /** The next entries, as far as only their age orders them. It stays the same set until it is empty, or an earlier group appears. */
+  get upcoming(): ReadonlySet<Entry> {
+    return this.#first?.[1].entries ?? new Set();
+  }
+
   get #first(): readonly [string, Group<Entry>] | undefined {
     return [...this.#groups].sort(
       ([, a], [, b]) => a.deviations - b.deviations || isFull(a) - isFull(b) || a.cost - b.cost,

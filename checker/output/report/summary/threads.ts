@@ -1,6 +1,7 @@
 /** Describes how `--strategy parallel` has divided the searches of a check. */
 
 import { joinNames } from '../../../language/values/format.ts';
+import { KIND_TRAITS } from '../../../search/engine/kind-traits.ts';
 import type { CheckResult } from '../../../search/engine/result.ts';
 import { pluralise } from '../../text/numbers.ts';
 import { searchesOf } from '../scopes-section.ts';
@@ -16,13 +17,14 @@ export const threadCount = (result: CheckResult): number =>
 export function describeThreads(result: CheckResult): string | undefined {
   const all = threadsOf(result);
   if (all.length === 0) return undefined;
-  const threads = `on ${pluralise(threadCount(result), 'thread')}`;
+  const unit = KIND_TRAITS[result.kind].worker ?? 'thread';
+  const threads = `on ${pluralise(threadCount(result), unit)}`;
   const obstacles = all.flatMap(({ obstacle }) => obstacle ?? []);
   if (obstacles.length === 0) return threads;
-  const reason = `on one thread, as under --strategy bfs, because of ${joinNames([...new Set(obstacles)])}`;
-  return obstacles.length === all.length
-    ? reason
-    : `${threads}, but in ${pluralise(obstacles.length, 'scope')} ${reason}`;
+  const reason = `on one ${unit}, as under --strategy bfs, because of ${joinNames([...new Set(obstacles)])}`;
+  if (obstacles.length < all.length)
+    return `${threads}, but in ${pluralise(obstacles.length, 'scope')} ${reason}`;
+  return threadCount(result) > 1 ? `${threads} at first, and then ${reason}` : reason;
 }
 
 /** An option that `--strategy parallel` rejects, as the reader of this result must write it. */

@@ -23,8 +23,7 @@ test.each([
   expect(err).toMatch(new RegExp(`cannot be combined with ${args[0]}.*, because `));
 });
 
-test('the library rejects it', async () => {
-  // @ts-expect-error: The compiler rejects it too.
+test('the library rejects it for a model with states', async () => {
   await expect(check(lamp, { strategy: 'parallel' })).rejects.toThrow('only the command can');
 });
 
