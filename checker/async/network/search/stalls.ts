@@ -7,13 +7,16 @@ import { canRestart, restartStep } from './arrivals.ts';
 import type { Context } from './context.ts';
 import { healStep } from './partitions.ts';
 import { resumeStep } from './pauses.ts';
-import { type Step, withCost } from './step.ts';
+import { type ChoicePoint, type Step, withCost } from './step.ts';
 import { QUIET, WAITS } from './waits.ts';
 
 export class Stalls {
   readonly #context: Context;
   /** The time until which the execution has chosen to wait, so that its writes time out. */
   #prolongedTo: number | undefined;
+  /** When the one wait began that has been chosen to outlast many heartbeats. */
+  #longSince: number | undefined;
+  #beginsWhenIdle = false;
 
   constructor(context: Context) {
     this.#context = context;
@@ -21,6 +24,11 @@ export class Stalls {
 
   get isActive(): boolean {
     return this.#context.ledger.has('fault') && this.ends().length > 0;
+  }
+
+  /** Call it at each point. */
+  notePoint({ kind }: ChoicePoint): void {
+    if (!this.isActive) this.#beginsWhenIdle = kind === 'idle';
   }
 
   /** The steps that heal the partition, resume a node, or restart a dead machine. */
@@ -47,7 +55,8 @@ export class Stalls {
   get idleAt(): number {
     const { lull } = this.#context;
     const half = (Math.min(...this.#writeTimeouts) - lull.since) / 2;
-    const usual = Math.min(lull.endOf(WAITS.stall), lull.since + Math.max(QUIET, Math.floor(half)));
+    const wait = this.#longSince === lull.since ? WAITS.longStall : WAITS.stall;
+    const usual = Math.min(lull.endOf(wait), lull.since + Math.max(QUIET, Math.floor(half)));
     return Math.max(usual, this.#prolongedTo ?? 0);
   }
 
@@ -65,6 +74,21 @@ export class Stalls {
     };
     const steps = [{ tag: 'wait:timeouts', take }];
     return hasRequests ? withCost('deviation', steps) : steps;
+  }
+
+  /**
+   * The step after which a wait goes on although heartbeats have used up its steps, so that a long lease can expire. That is expensive, so
+   * an execution does it once, with full waits, and only in a stall that began when the nodes were idle.
+   */
+  longWaits(): readonly Step[] {
+    const { lull } = this.#context;
+    const isCutShort = lull.steps >= WAITS.stall.steps && lull.waits !== 'short';
+    if (!isCutShort || !this.#beginsWhenIdle || this.#longSince !== undefined) return [];
+    const take = () => {
+      lull.waits = 'full';
+      this.#longSince = lull.since;
+    };
+    return [{ tag: 'wait:long', waits: 'full', take }];
   }
 
   get #writeTimeouts(): readonly number[] {

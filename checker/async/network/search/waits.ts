@@ -23,6 +23,7 @@ export const WAITS = {
   end: { least: QUIET, most: QUIET, steps: 0 },
   delay: { least: QUIET, most: TEN_MINUTES, steps: 200 },
   stall: { least: 10_000, most: TEN_MINUTES, steps: 200 },
+  longStall: { least: 10_000, most: TEN_MINUTES, steps: 10_000 },
   unfinishedRequest: { least: TEN_MINUTES, most: 24 * HOUR, steps: 2000 },
 } satisfies Record<string, Wait>;
 
