@@ -85,6 +85,37 @@ const BUGS: Readonly<Record<string, Bug>> = {
     output:
       /Without reconnect\(\): connected true.*With reconnect\(\): connected false, disconnecting true/,
   },
+  '@markwylde/liferaft commits different first commands': {
+    command: ['markwylde-liferaft.mts'],
+    trace:
+      /a delay.*leads false → true.*a \{applied \[b\]\}, b \{applied \[b\]\}, c \{applied \[c\]\}/,
+    script: 'markwylde-liferaft-plain.mjs',
+    output: /The old leader applied first, and the new one second/,
+  },
+  'Logux applies an action twice': {
+    command: ['logux.mts'],
+    trace: /a delay.*client \{seen \[server, client, client\]\}/,
+    script: 'logux-plain.mjs',
+    output: /server \[increment\], client \[increment,increment\]/,
+  },
+  'antietcd keeps holding elections while a node is down': {
+    command: ['antietcd-elections.mts'],
+    trace: /a crashes.*term 11 → 12/,
+    script: 'antietcd-elections-plain.mjs',
+    output: /With three nodes: 0 elections.*With two nodes: ([4-9]|\d\d) elections/,
+  },
+  'automerge-repo dies of a reset during the handshake': {
+    command: ['automerge-repo.mts', '--set', 'silentBreaks=false'],
+    trace: /client dies of an uncaught Error: \w+ ECONNRESET/,
+    script: 'automerge-reset-plain.mjs',
+    output: /The client dies of an uncaught error: \w+ ECONNRESET/,
+  },
+  'automerge-repo stays stale after a silent break': {
+    command: ['automerge-repo.mts'],
+    trace: /client is not told.*server \{keys \[client, server\]\}, client \{keys \[client\]\}/,
+    script: 'automerge-silent-plain.mjs',
+    output: /server \{"version":2\}, client \{"version":1\}/,
+  },
 };
 
 describe.each(Object.entries(BUGS))('%s', (_, { command, trace, script, output }) => {
