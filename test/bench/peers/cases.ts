@@ -107,5 +107,5 @@ export const PARALLEL_CASES: Readonly<Record<string, ParallelCase>> = {
     tlc: { module: 'MongoReconfig', config: 'LongMongoReconfig' },
   },
   'real code: a chat on ws': { holds: 'chat.mts', project: 'test/e2e/package/network-packages' },
-  'real code: Paxos on node:net': { holds: `${MODELS}/paxos-cluster.ts` },
+  'real code: Paxos on node:net': { holds: `${MODELS}/paxos-cluster.ts --set partition=1` },
 };

@@ -31,7 +31,8 @@ async function* searchesOf(
   const folder = mkdtempSync(join('test', '.bench-'));
   try {
     symlinkSync(installedPackages(project), join(folder, 'node_modules'));
-    copyFileSync(join(project, holds), join(folder, holds));
+    const [file = ''] = holds.split(' ');
+    copyFileSync(join(project, file), join(folder, file));
     yield* takeTurns(join(folder, holds), tlc, rounds);
   } finally {
     rmSync(folder, { recursive: true });
