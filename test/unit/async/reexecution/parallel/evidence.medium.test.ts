@@ -74,15 +74,12 @@ test('an execution without news runs only in a filter', () => expectPlaces(['fil
 describe('the search repeats an execution', () => {
   test.each<[string, Action, (() => unknown)?]>([
     ['that is cut off', (db) => void repeatForever(db)],
-    ['with a second result of a task', () => 'rare'],
     ['with a new field', (_, { extra }) => void Object.assign(extra, { other: 1 })],
     ['whose atEnd returns undefined', ignore, () => undefined],
     ['with a random number that is not explored', async (db) => void (await db.draw())],
     ['with a result whose methods are not observed yet', async (db) => void (await db.cursor())],
     ['with the first timer', () => sleep(1)],
     ['that reads a file', () => void readFileSync('package.json')],
-    ['that reads an input', () => void findDifferentInput({ 'the path rare.invalid': '' })],
-    ['that reads a secret', () => noteVariable('RARE_TOKEN', 'a token of some length')],
     ['that cuts a secret', () => notePieces(new Map([['a token of', 'RARE_TOKEN']]))],
     ['with a violation', ignore, () => false],
   ])('%s', (_, action, verdict) => expectPlaces(['filter', 'search'], action, verdict));
@@ -126,6 +123,9 @@ describe('the summary', () => {
     ['a caveat', ({ caveats }) => caveats.add('Some were left out.')],
     ['a finding', (evidence) => evidence.report([taskWaitsForever(wait)])],
     ['a task that was cut off', ({ prunedTasks }) => prunedTasks.set('ann', undefined)],
+    ['an input', () => findDifferentInput({ 'the path rare.invalid': '' })],
+    ['a secret', () => noteVariable('RARE_TOKEN', 'a token of some length')],
+    ['a result', ({ outcomes }) => outcomes.noteResult('ann', 1)],
     ['a wait', ({ outcomes }) => outcomes.noteWait(wait)],
     ['a failure', ({ outcomes }) => outcomes.noteFailure(failure, false, () => wait)],
     [
@@ -140,8 +140,9 @@ describe('the summary', () => {
     ['a new kind of evidence', (evidence) => Object.assign(evidence, { other: new Set([1]) })],
   ])('changes with %s', (_, change) => {
     const evidence = blank();
+    const before = summaryOf(evidence);
     change(evidence);
-    expect(summaryOf(evidence)).not.toBe(summaryOf(blank()));
+    expect(summaryOf(evidence)).not.toBe(before);
   });
 
   test('rejects evidence that it cannot see', () => {
