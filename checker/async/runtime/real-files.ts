@@ -39,7 +39,7 @@ const ACCESSES: readonly [string[], (args: Args) => Files][] = [
   // `readFile` has saved the native `read`, but begins with a request that has a context.
   [['fstat'], ([file, , request]) => (Object(request).context ? { read: [file] } : {})],
   [['stat', 'lstat'], ([file]) => ({ stat: [file] })],
-  [['readdir'], ([folder]) => ({ list: [folder] })],
+  [['readdir', 'readdirRecursive'], ([folder]) => ({ list: [folder] })],
   [['writeBuffer', 'writeBuffers', 'writeString'], ([file]) => ({ append: [file] })],
   [['ftruncate', 'unlink', 'rmdir', 'rmSync'], ([file]) => ({ write: [file] })],
   [['rename'], ([from, to]) => ({ write: [from, to] })],
@@ -49,6 +49,12 @@ const ACCESSES: readonly [string[], (args: Args) => Files][] = [
     ([from, to]) => ({ read: [from], write: [to] }),
   ],
 ];
+
+/** From Node.js 26, these native classes read or write a whole file at once. Their method `run` gets the path, but not the flags. */
+const JOBS: Readonly<Record<string, (file: unknown) => Files>> = {
+  ReadFileJob: (file) => ({ read: [file] }),
+  WriteFileJob: (file) => (isAppending() ? { append: [file] } : { write: [file] }),
+};
 
 /** The accesses in the running check. */
 const accesses = shared('holds.files', () => new Map<string, Access>());
@@ -82,6 +88,17 @@ export function watchFiles(): void {
         }
         return original(...args);
       });
+  for (const [name, accessesOf] of Object.entries(JOBS).filter(([name]) => name in native))
+    wrapMethod(Reflect.get(native, name).prototype, 'run', (runtime, { self, args, original }) => {
+      try {
+        noteAll(runtime, accessesOf(args[0]));
+      } catch (error) {
+        // A job returns the error that keeps it from starting. It is marked as ended, so that Holds does not wait for it.
+        Object.assign(Object(self), { _destroyed: true });
+        return error;
+      }
+      return original(...args);
+    });
 }
 
 /** A call with a callback gets the error there, and its request is marked as ended, so that Holds does not wait for it. */
@@ -139,6 +156,9 @@ function observes({ kind, path }: Access, change: Access): boolean {
 /** `rm` and `cp` look at their destination first, but do not tell the code what they have seen. */
 const isRemovingOrCopying = (): boolean =>
   /node:internal\/fs\/(utils|rimraf|cp)\b/.test(runAsChecker(captureStack).stack ?? '');
+
+const isAppending = (): boolean =>
+  /appendFile \(node:/.test(runAsChecker(captureStack).stack ?? '');
 
 /** The absolute path without symbolic links, even of a file that does not exist. Only Linux tells the path of a descriptor. */
 function realPathOf(file: unknown): string | undefined {

@@ -174,8 +174,13 @@ test('a logger may create its folder, append and look at the size', async () => 
     () => [fs.readdirSync(logs), fs.statSync(log).size],
     () => finished(fs.createWriteStream(log, { flags }).end('a')),
     () => fs.appendFileSync(log, 'b'),
+    () => fsp.appendFile(log, 'c'),
+    () => promisify(fs.appendFile)(log, 'd'),
   ]);
-  expect([outcome, readFileSync(log, 'utf8')]).toEqual(['holds', expect.stringMatching(/^(ab)+$/)]);
+  expect([outcome, readFileSync(log, 'utf8')]).toEqual([
+    'holds',
+    expect.stringMatching(/^(abcd)+$/),
+  ]);
 });
 
 test('but a test for existence sees what is appended', () =>
