@@ -16,7 +16,8 @@ import { isObjectOrFunction } from '../reflection/functions-in.ts';
 import { hiddenContents, isProxy } from '../reflection/hidden-contents.ts';
 import { isBundled, readableVariables } from '../reflection/readable-variables.ts';
 import { sampleResults } from '../semantics/result-sampling.ts';
-import { digestOfInput, type InputDigests, inputDigests } from './external-inputs.ts';
+import { digestOfInput } from './external-inputs.ts';
+import { type InputDigests, inputDigests } from './input-digests.ts';
 
 /** For each spec, the digests of its values and of its behaviour, by their descriptions. */
 const effects = new Map<string, Record<string, string>>();

@@ -26,3 +26,13 @@ test('the bundle of an async model keeps the module that replaces globals when i
     'checker/async/runtime/globals.ts',
   );
 });
+
+test('a browser can load the whole API, as the explorer does', () => {
+  const { errors } = buildSync({
+    entryPoints: ['checker/index.ts'],
+    bundle: true,
+    platform: 'browser',
+    write: false,
+  });
+  expect(errors).toEqual([]);
+});

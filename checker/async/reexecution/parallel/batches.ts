@@ -1,7 +1,7 @@
 /** The messages between a search and its filters: batches of schedules, and their results. */
 
 import { getOrCreate } from '../../../language/collections.ts';
-import type { InputDigests } from '../../../search/purity/external-inputs.ts';
+import type { InputDigests } from '../../../search/purity/input-digests.ts';
 import type { ExecutionMode } from '../execution-environment.ts';
 import type { ExecutionSize } from '../search/counts.ts';
 import type { Choice, Prefix } from '../search/schedules.ts';

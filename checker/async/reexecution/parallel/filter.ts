@@ -5,9 +5,8 @@
 
 import type { Configuration } from '../../../language/spec/configuration.ts';
 import { noteVariable } from '../../../language/values/secrets.ts';
-import type { BatchSource } from '../../../search/engine/result.ts';
+import type { FilterParent } from '../../../search/engine/result.ts';
 import { noteProgress } from '../../../search/limits/running-call.ts';
-import { findDifferentInput } from '../../../search/purity/external-inputs.ts';
 import { watchAllFiles } from '../../runtime/real-files.ts';
 import type { TaskSettings } from '../../tasks/settings.ts';
 import { sizeOf } from '../search/counts.ts';
@@ -43,14 +42,17 @@ export class Filter {
   }
 
   /** Runs batches until its process is ended. */
-  async serve(nextBatch: BatchSource): Promise<never> {
+  async serve({ nextBatch, findDifferentInput }: FilterParent): Promise<never> {
     watchAllFiles(true);
     let current: { readonly round: number; readonly runner: Runner | undefined } | undefined;
     for (let reply: string | undefined; ; ) {
       const batch = await this.#session.idleUntil(nextBatch(reply));
       const { round, lessons, prefixes } = decodeMessage<ScheduleBatch>(batch);
       if (current?.round !== round)
-        current = { round, runner: adoptInputs(lessons) ? this.#newRunner(lessons) : undefined };
+        current = {
+          round,
+          runner: adoptInputs(lessons, findDifferentInput) ? this.#newRunner(lessons) : undefined,
+        };
       const results: FilterResult[] = [];
       for (const prefix of unpack(prefixes)) {
         noteProgress();
@@ -149,7 +151,10 @@ async function run(prefix: Prefix, schedules: Schedules, runner: Runner, lessons
 }
 
 /** Reads what the search has read, and returns whether it is the same here. */
-function adoptInputs({ inputs, variables }: Lessons): boolean {
+function adoptInputs(
+  { inputs, variables }: Lessons,
+  findDifferentInput: FilterParent['findDifferentInput'],
+): boolean {
   for (const name of variables) noteVariable(name, process.env[name]);
   return findDifferentInput(inputs) === undefined;
 }

@@ -5,7 +5,7 @@
 
 import { placeholders } from '../../../language/values/secrets.ts';
 import type { ExecutionResult, SearchOptions } from '../../../search/engine/result.ts';
-import { inputDigests } from '../../../search/purity/external-inputs.ts';
+import { inputDigests } from '../../../search/purity/input-digests.ts';
 import { hasSharedFile, watchAllFiles } from '../../runtime/real-files.ts';
 import { type Choice, type Prefix, pathTo, type Schedules } from '../search/schedules.ts';
 import type { CheckSession } from '../session.ts';

@@ -11,7 +11,7 @@ import { isObject } from '../../../language/validators.ts';
 import { isPlain } from '../../../language/values/canonical-key.ts';
 import { countPieces } from '../../../language/values/secret-pieces.ts';
 import { placeholders } from '../../../language/values/secrets.ts';
-import { inputDigests } from '../../../search/purity/external-inputs.ts';
+import { inputDigests } from '../../../search/purity/input-digests.ts';
 import { countFileAccesses } from '../../runtime/real-files.ts';
 import type { Intentions } from '../../tasks/failures.ts';
 import { TaskOutcomes } from '../../tasks/task-outcomes.ts';

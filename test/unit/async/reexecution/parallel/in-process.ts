@@ -1,4 +1,5 @@
 // Runs the filters of a parallel search in the test's own process. They share the search's session, and so take turns.
+
 import { Mutex } from 'async-mutex';
 import { assert, vi } from 'vitest';
 import { Filter } from '../../../../../checker/async/reexecution/parallel/filter.ts';
@@ -14,6 +15,7 @@ import type {
   FilterProcess,
   SearchOptions,
 } from '../../../../../checker/search/engine/result.ts';
+import { findDifferentInput } from '../../../../../checker/search/purity/external-inputs.ts';
 
 /** The number of the filter whose execution is running, from 1; 0 for the search. */
 export let runningIn = 0;
@@ -53,7 +55,7 @@ export async function searchWith(count: number, spec: Spec, options: Options = {
       isEnded = true;
       void turns.waitForUnlock().then(onEnded);
     };
-    void new Filter(session, configuration, settings).serve(async (results) => {
+    const receive: BatchSource = async (results) => {
       endTurn();
       // A real child cannot reply before it has been started.
       await Promise.resolve();
@@ -72,7 +74,9 @@ export async function searchWith(count: number, spec: Spec, options: Options = {
       endTurn();
       end();
       return new Promise<string>(() => {});
-    });
+    };
+    const parent = { nextBatch: receive, findDifferentInput };
+    void new Filter(session, configuration, settings).serve(parent);
     return { ended, end };
   }
   const filters = { after: 0, start };
