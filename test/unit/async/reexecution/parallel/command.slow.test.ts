@@ -5,7 +5,7 @@ import { beforeEach, expect, test, vi } from 'vitest';
 import { started } from '../../../commands/cli/started.ts';
 import { CHECKER, projectWith } from '../../../loading/door.ts';
 
-// The search's process sleeps in its first execution, so that its children start at once.
+// The search's process sleeps in an early execution, so that its children start at once. The first call of `world` precedes the search.
 const project = projectWith({
   'writers.ts': `import { appendFileSync } from 'node:fs';
 import { workerData } from 'node:worker_threads';
@@ -16,7 +16,7 @@ else console.error('loaded');
 const sleep = (milliseconds) => Atomics.wait(new Int32Array(new SharedArrayBuffer(4)), 0, 0, milliseconds);
 let executions = 0;
 function board() {
-  if (executions++ === 0 && !isChild) sleep(1100);
+  if (executions++ === 2 && !isChild) sleep(1100);
   const order = [];
   return { order, async write(name) { order.push(name); return order.join(''); } };
 }
