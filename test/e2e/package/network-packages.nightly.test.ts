@@ -42,9 +42,9 @@ interface Bug {
 }
 
 const BUGS: Readonly<Record<string, Bug>> = {
-  'socket.io repeats an event after a break before CONNECT': {
+  'socket.io repeats an event if its connection ends before CONNECT': {
     command: ['socket-io.mts'],
-    trace: /receives ‹42\["news","a".*breaks:? loses ‹40\{"sid".*got \+ \[a, a\]/,
+    trace: /receives ‹42\["news","a".*a delay.*got \+ \[a, a\].*loses ‹40\{sid/,
     script: 'socket-io-plain.mjs',
     output:
       /control: emitted 0,1,3, got 0,1,3,.*second break: emitted 0,1,3, got 0,1,1,3, recovered true/,
@@ -63,7 +63,7 @@ const BUGS: Readonly<Record<string, Bug>> = {
   },
   'aedes repeats a message with QoS 2': {
     command: ['aedes.mts', '--set', 'disconnect=1', '--property', 'no message arrives twice'],
-    trace: /m2 begins: early.*breaks.*got \[m2, m2\]/,
+    trace: /breaks.*m2 begins.*got \[m1, m2, m2\]/,
     script: 'aedes-plain.mjs',
     output:
       /first connection receives m1.*first connection receives m2.*second connection receives m\d/,
