@@ -26,7 +26,7 @@ test('two-phase commit of seven managers, of 296,448 states, ends under fairness
       }),
       eventually<SystemSubject<Commit>>('all are told, somehow', isDone, { fairness: messages }),
     ),
-    searching('bfs'),
+    { ...searching('bfs'), keepGoing: true },
   );
   expect(result).toMatchObject({ states: 296_448, complete: true });
   expect(result.properties.map(({ status }) => status)).toEqual(['holds', 'holds', 'violated']);

@@ -30,7 +30,9 @@ describe.skipIf(missingRedis)('a queue', { timeout: 120_000 }, () => {
   test('larger searches run on a queue, too', async () => {
     await worker(redis.url);
     const { code, out } = await outcome(['--for', '60s', '--queue', redis.url], 'larger');
-    expect(code).toBe(0);
+    // One variant fails only in the deep scope.
+    expect(out).toMatch(/UNTESTED {2}tickets.*1 planted bug was not caught/);
+    expect(code).toBe(1);
     expect(out).toMatch(/Beyond the scopes: \d+ larger searches in, \d+ complete, no violation/);
     expect(out).toMatch(/two buyers +2 → 3/);
   });
