@@ -2,7 +2,7 @@ import { readFileSync } from 'node:fs';
 import { Redis } from 'ioredis';
 import { expect } from 'vitest';
 import { check } from '../../../checker/commands/library/check.ts';
-import { FakeRedis, inEveryOrder, redis, spec } from '../../../checker/index.ts';
+import { atEnd, FakeRedis, inEveryOrder, redis, spec } from '../../../checker/index.ts';
 import { endServers, redisServer } from '../../support/servers.ts';
 import { PROGRAMS, type Program, run } from './programs.ts';
 
@@ -24,20 +24,26 @@ export function disconnect() {
   return endServers();
 }
 
-async function explored(form: string, program: Program, pause: number) {
+/** @param wanted a search with re-execution ends once it has explored these orders */
+async function explored(form: string, program: Program, pause: number, wanted: readonly string[]) {
   const orders = new Set<string>();
   const task = async ({ db }: { db: Pick<FakeRedis, 'get'> }) =>
     void orders.add(await run(program, () => db.get('k')));
   const about = { about: 'orders', properties: [], faults: { pause } };
+  const isOpen = atEnd('an order is missing', () => wanted.some((order) => !orders.has(order)));
+  const untilFound = { ...about, properties: [isOpen] };
   const onFake = { name: 'fake', tasks: { task } };
   const onServer = { name: 'server', tasks: { task: () => task({ db: client }) } };
   if (form === 'a snapshot')
     await check(spec(inEveryOrder({ ...onFake, world: { db: new FakeRedis() } }), about));
   else if (form === 'a live fake')
     await check(
-      spec(inEveryOrder({ ...onFake, world: () => ({ db: { get: async () => null } }) }), about),
+      spec(
+        inEveryOrder({ ...onFake, world: () => ({ db: { get: async () => null } }) }),
+        untilFound,
+      ),
     );
-  else await check(spec(inEveryOrder({ ...onServer, world: { db: redis(url) } }), about));
+  else await check(spec(inEveryOrder({ ...onServer, world: { db: redis(url) } }), untilFound));
   return orders;
 }
 
@@ -46,7 +52,7 @@ export async function expectExplored(form: string) {
   for (const { name, program } of PROGRAMS) {
     let open = RECORDED[name]!;
     for (let pause = 0; pause <= 1 && open.length > 0; pause++) {
-      const orders = await explored(form, program, pause);
+      const orders = await explored(form, program, pause, open);
       open = open.filter((order) => !orders.has(order));
     }
     missed.push(...open.map((order) => `${name}: ${order}`));
