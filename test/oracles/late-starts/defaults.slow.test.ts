@@ -16,6 +16,9 @@ import {
   timestampedSignUp,
 } from './timed-programs.ts';
 
+/** With live fakes, a poller takes minutes, because each of its calls may be slow. */
+const LONG_SEARCH = { tags: ['full'], timeout: 900_000 };
+
 const BROKEN = [
   ...Object.entries<Program>(LATE_STARTS).map((entry) => [...entry, 'lateStart'] as const),
   ...Object.entries<Program>(SLOW_CALLS).map((entry) => [...entry, 'slowCall'] as const),
@@ -45,13 +48,9 @@ describe.each(BROKEN)('%s', (_, program, budget) => {
     expect(without.verdict).toBe('HOLDS');
   });
 
-  test.skipIf(program.usesRedis)(
-    'live fakes give the same verdicts',
-    { tags: ['full'] },
-    async () => {
-      expect(await verdictsOf(program, true)).toEqual(['VIOLATED', 'HOLDS']);
-    },
-  );
+  test.skipIf(program.usesRedis)('live fakes give the same verdicts', LONG_SEARCH, async () => {
+    expect(await verdictsOf(program, true)).toEqual(['VIOLATED', 'HOLDS']);
+  });
 
   // test/e2e/reexecution/late-starts.isolated.test.ts runs the others.
   test.skipIf(program.usesRedis)('the counterexample happens in plain Node.js', async () => {
