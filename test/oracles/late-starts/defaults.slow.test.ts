@@ -17,7 +17,7 @@ import {
 } from './timed-programs.ts';
 
 /** With live fakes, a poller takes minutes, because each of its calls may be slow. */
-const LONG_SEARCH = { tags: ['full'], timeout: 900_000 };
+const LONG_SEARCH = { tags: ['full'] };
 
 const BROKEN = [
   ...Object.entries<Program>(LATE_STARTS).map((entry) => [...entry, 'lateStart'] as const),
