@@ -10,7 +10,7 @@ jobs:
   nightly:
     name: .ci/run ${{ matrix.part }}
     runs-on: ubuntu-latest
-    timeout-minutes: 150
+    timeout-minutes: 240
     strategy:
       fail-fast: false
       matrix:
