@@ -1,13 +1,11 @@
 import { type ChildProcess, spawn } from 'node:child_process';
 import { setMaxListeners } from 'node:events';
-import { mkdtempSync, rmSync, symlinkSync, writeFileSync } from 'node:fs';
-import { tmpdir } from 'node:os';
+import { mkdtempSync, symlinkSync, writeFileSync } from 'node:fs';
 import { join, resolve } from 'node:path';
-import { TestRunner } from 'vitest';
+import { inject, TestRunner } from 'vitest';
 
 /** A folder for the files of all tests in this process. */
-export const folder = mkdtempSync(join(tmpdir(), 'holds-'));
-process.once('exit', () => rmSync(folder, { recursive: true }));
+export const folder = mkdtempSync(join(inject('folderOfRun'), 'holds-'));
 
 /** A program of one module. */
 export function programOf(code: string, name = 'program'): string {
