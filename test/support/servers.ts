@@ -12,12 +12,12 @@ import { missingProgram } from './missing-program.ts';
 /** Debian has the programs of the server in a folder for each version, which is not on the path. */
 const VERSIONS = '/usr/lib/postgresql';
 
-/** The folder of the newest such version that has a server, or else the first on the path. `.ci/run` looks in the same places. */
+/** The first folder on the path that has a server, or else that of the newest such version. `.ci/run` looks in the same places. */
 const folderOfPrograms = [
+  ...(process.env['PATH'] ?? '').split(delimiter),
   ...(existsSync(VERSIONS) ? readdirSync(VERSIONS) : [])
     .sort((one, other) => Number(other) - Number(one))
     .map((version) => join(VERSIONS, version, 'bin')),
-  ...(process.env['PATH'] ?? '').split(delimiter),
 ].find((folder) => existsSync(join(folder, 'postgres')));
 
 /** Why tests with PostgreSQL are skipped; undefined if they are not. */

@@ -29,7 +29,7 @@ function runOn({ programs, isRoot = false, env = {} }: Machine) {
   write('bin/id', `[ "$*" = -u ] && echo ${isRoot ? 0 : 1000}`);
   write('bin/npm', `exit ${REACHED_NPM}`);
   write('.ci/run', readFileSync('.ci/run', 'utf8').replaceAll('/usr/lib/postgresql', 'debian'));
-  const { status, stdout, stderr } = spawnSync('/bin/bash', ['.ci/run', 'long-1'], {
+  const { status, stdout, stderr } = spawnSync('/bin/bash', ['.ci/run'], {
     cwd: folder,
     env: { PATH: join(folder, 'bin'), ...env },
     encoding: 'utf8',

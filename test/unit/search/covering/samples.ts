@@ -1,7 +1,6 @@
 import { expect } from 'vitest';
 import { compare } from '../../../oracles/fuzz/compare.ts';
 import { FAMILIES } from '../../../oracles/fuzz/families.ts';
-import { rejectedDraws } from '../../../oracles/reference/rejected-draws.ts';
 
 export const SAMPLES = [
   { name: 'any-network', all: 400, nightly: 450 },
@@ -17,13 +16,10 @@ export async function expectAgreement(
   required: number,
 ): Promise<void> {
   const family = FAMILIES.find((one) => one.name === name)!;
-  const draws = rejectedDraws();
   let compared = 0;
   for (let seed = firstSeed; compared < required && seed < firstSeed + 20 * required; seed++) {
-    if (draws.skips(seed)) continue;
     const { searches, difference } = await compare(family, seed);
     expect(difference).toBeUndefined();
-    draws.note(seed, searches === 0);
     compared += searches;
   }
   expect(compared).toBe(required);

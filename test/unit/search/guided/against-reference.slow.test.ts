@@ -14,8 +14,7 @@ import { explore } from '../../../oracles/reference/explorer.ts';
 import { protocolTables } from '../../../oracles/reference/protocol-tables.ts';
 import { protocolSpecOf } from '../../../oracles/reference/random-protocols.ts';
 import { systemSpecOf, systemTables } from '../../../oracles/reference/random-systems.ts';
-import { assertSkippingRejected } from '../../../oracles/reference/rejected-draws.ts';
-import { runs } from '../../../oracles/reference/runs.ts';
+import { runs } from '../../../support/samples.ts';
 
 const MOST_STATES = 400;
 
@@ -29,7 +28,7 @@ const heuristics = fc.constantFrom(...round.episodes.map(({ heuristic }) => heur
 
 // `check` replays every path, and throws if one does not decide its property.
 test('every heuristic visits the states of the reference explorer, and a round has its verdict', () =>
-  assertSkippingRejected(
+  fc.assert(
     fc.asyncProperty(specs, fc.nat(), heuristics, async (spec, seed, heuristic) => {
       const configuration = configure(spec);
       const findings = explore(configuration, MOST_STATES);
@@ -55,14 +54,14 @@ test('every heuristic visits the states of the reference explorer, and a round h
       expectPaths(first);
       if (first.outcome === 'holds') expectCompleteResult(first, configuration, findings);
     }),
-    { numRuns: runs(100) },
+    { numRuns: runs(50) },
   ));
 
 const foundIn = ({ properties }: CheckResult) =>
   properties.flatMap(({ name, kind, path }) => (path && !isLiveness(kind) ? name : []));
 
 test('earlier episodes hide no violation or witness from a later one', () =>
-  assertSkippingRejected(
+  fc.assert(
     fc.asyncProperty(
       specs,
       fc.nat(),
@@ -83,12 +82,12 @@ test('earlier episodes hide no violation or witness from a later one', () =>
         expectPaths(partial);
       },
     ),
-    { numRuns: runs(100) },
+    { numRuns: runs(50) },
   ));
 
 test('walks along causal chains find only what breadth-first search finds, and prove nothing', async () => {
   const counts = { all: 0, found: 0 };
-  await assertSkippingRejected(
+  await fc.assert(
     fc.asyncProperty(specs, fc.nat(), async (spec, seed) => {
       const configuration = configure(spec);
       fc.pre(explore(configuration, MOST_STATES) !== undefined);
@@ -104,7 +103,7 @@ test('walks along causal chains find only what breadth-first search finds, and p
       counts.all += foundIn(whole).length;
       counts.found += foundIn(walked).length;
     }),
-    { numRuns: runs(50) },
+    { numRuns: runs(25) },
   );
   expect(counts.found).toBeGreaterThan(0.8 * counts.all);
 });

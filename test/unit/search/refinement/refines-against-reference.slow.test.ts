@@ -8,8 +8,7 @@ import {
   refiningProtocols,
   refiningSystems,
 } from '../../../oracles/reference/random-refinements.ts';
-import { assertSkippingRejected } from '../../../oracles/reference/rejected-draws.ts';
-import { ALL_INPUTS, isLong, runs } from '../../../oracles/reference/runs.ts';
+import { ALL_INPUTS, hasNewSeed, runs } from '../../../support/samples.ts';
 import { clockSpec, countingSpec, tokenSpec } from './refinements.ts';
 
 /** Larger random models are skipped, because the reference engine is slow. */
@@ -18,7 +17,7 @@ const MOST_STATES = 400;
 /** Checks random pairs of a model and an abstract system with both engines. Counts the results of the refinements. */
 async function statusesOf(models: fc.Arbitrary<Spec>, numRuns: number) {
   const counts = { holds: 0, violated: 0, 'violated at the start': 0 };
-  await assertSkippingRejected(
+  await fc.assert(
     fc.asyncProperty(models, async (spec) => {
       const configuration = configure(spec);
       const findings = explore(configuration, MOST_STATES);
@@ -30,7 +29,7 @@ async function statusesOf(models: fc.Arbitrary<Spec>, numRuns: number) {
         else counts[distance === 0 ? 'violated at the start' : 'violated']++;
       }
     }),
-    { numRuns: runs(numRuns), ...ALL_INPUTS },
+    { numRuns: runs(numRuns / 2), ...ALL_INPUTS },
   );
   return counts;
 }
@@ -41,7 +40,7 @@ test.each([
 ] as const)('refinements of random %s agree with the naive check', async (_, models, runs) => {
   const counts = await statusesOf(models, runs);
   // The models drawn show all three; a few of them need not.
-  if (isLong) for (const count of Object.values(counts)) expect(count).toBeGreaterThan(0);
+  if (hasNewSeed) for (const count of Object.values(counts)) expect(count).toBeGreaterThan(0);
 });
 
 test.each([

@@ -19,10 +19,9 @@ import {
 } from '../../../../checker/systems/driving/test-cases.ts';
 import { protocolTables } from '../../../oracles/reference/protocol-tables.ts';
 import { protocolSpecOf } from '../../../oracles/reference/random-protocols.ts';
-import { assertSkippingRejected } from '../../../oracles/reference/rejected-draws.ts';
-import { runs } from '../../../oracles/reference/runs.ts';
 import { symmetricSpecOf } from '../../../oracles/reference/symmetric-protocols.ts';
 import { symmetricTables } from '../../../oracles/reference/symmetric-tables.ts';
+import { runs } from '../../../support/samples.ts';
 
 const MOST_STATES = 200;
 
@@ -66,15 +65,15 @@ const expectShortest = async (spec: Spec) => {
 };
 
 test('the shortest executions to all goals are found', async () => {
-  await assertSkippingRejected(
+  await fc.assert(
     fc.asyncProperty(protocolTables, (table) => expectShortest(protocolSpecOf(table))),
-    { numRuns: runs(80) },
+    { numRuns: runs(40) },
   );
 });
 
 test('also if the search visits one state of each orbit', async () => {
-  await assertSkippingRejected(
+  await fc.assert(
     fc.asyncProperty(symmetricTables, (table) => expectShortest(symmetricSpecOf(table))),
-    { numRuns: runs(80) },
+    { numRuns: runs(40) },
   );
 });

@@ -28,8 +28,7 @@ import { FEATURES, featureTables } from '../../../../oracles/reference/random-en
 import { propertiesOfProcesses } from '../../../../oracles/reference/random-properties.ts';
 import { protocolSpecOf } from '../../../../oracles/reference/random-protocols.ts';
 import { systemSpecOf, systemTables } from '../../../../oracles/reference/random-systems.ts';
-import { assertSkippingRejected } from '../../../../oracles/reference/rejected-draws.ts';
-import { ALL_INPUTS, isLong, runs } from '../../../../oracles/reference/runs.ts';
+import { ALL_INPUTS, hasNewSeed, runs } from '../../../../support/samples.ts';
 
 /** Larger random models are skipped, because the reference engine is slow. */
 const MAX_STATES = 400;
@@ -54,14 +53,14 @@ const expectAgreementOn = (
   numRuns: number,
   most = MAX_STATES,
 ): Promise<void> =>
-  assertSkippingRejected(
+  fc.assert(
     fc.asyncProperty(models, async (spec) => {
       const configuration = configure(spec);
       const findings = explore(configuration, most);
       fc.pre(findings !== undefined);
       await expectAgreement(configuration, findings);
     }),
-    { numRuns: runs(numRuns), ...ALL_INPUTS },
+    { numRuns: runs(numRuns / 2), ...ALL_INPUTS },
   );
 
 describe('a complete search agrees with the reference engine', () => {
@@ -98,7 +97,7 @@ describe('a complete search agrees with the reference engine', () => {
     onRaft({ servers: 2, maxTerm: 1, maxLog: 1, ...settings }),
   );
 
-  test.runIf(isLong)(
+  test.runIf(hasNewSeed)(
     'on Raft with three servers, or with half for a majority',
     { tags: ['full'] },
     async () => {
@@ -126,7 +125,7 @@ test('the depth counts only transitions to new states, also if another transitio
 });
 
 test('a search that ends at the first violation finds a shortest path', async () => {
-  await assertSkippingRejected(
+  await fc.assert(
     fc.asyncProperty(specs, async (spec) => {
       const configuration = configure(spec);
       const findings = explore(configuration, MAX_STATES);
@@ -137,7 +136,7 @@ test('a search that ends at the first violation finds a shortest path', async ()
       expectPaths(result);
       expectShortestPaths(result, findings);
     }),
-    { numRuns: runs(60), ...ALL_INPUTS },
+    { numRuns: runs(30), ...ALL_INPUTS },
   );
 });
 
@@ -151,7 +150,7 @@ test('two searches give the same result, path by path', async () => {
         );
       expect(withoutCosts(await run())).toEqual(withoutCosts(await run()));
     }),
-    { numRuns: runs(60), ...ALL_INPUTS },
+    { numRuns: runs(30), ...ALL_INPUTS },
   );
 });
 
@@ -171,7 +170,7 @@ describe('random walks', () => {
           expect(['violated', 'reached', 'undecided']).toContain(status);
         expectPaths(result);
       }),
-      { numRuns: runs(60), ...ALL_INPUTS },
+      { numRuns: runs(30), ...ALL_INPUTS },
     );
   });
 

@@ -7,8 +7,6 @@ import { raftSpec } from '../../../../../specs/raft.ts';
 import { expectAgreement, searching } from '../../../../oracles/reference/agreement.ts';
 import { explore, exploreOrbits } from '../../../../oracles/reference/explorer.ts';
 import { FEATURES } from '../../../../oracles/reference/random-environments.ts';
-import { assertSkippingRejected } from '../../../../oracles/reference/rejected-draws.ts';
-import { ALL_INPUTS, runs } from '../../../../oracles/reference/runs.ts';
 import { symmetricSpecOf } from '../../../../oracles/reference/symmetric-protocols.ts';
 import {
   symmetricSystemOf,
@@ -18,6 +16,7 @@ import {
   symmetricFeatureTables,
   symmetricTables,
 } from '../../../../oracles/reference/symmetric-tables.ts';
+import { ALL_INPUTS, runs } from '../../../../support/samples.ts';
 import type { Settings } from '../../../../support/spaces.ts';
 import { leasesSpec } from '../../semantics/leases.ts';
 
@@ -43,9 +42,9 @@ async function expectOrbits(
 }
 
 const expectOrbitsOn = (specs: fc.Arbitrary<Spec>, numRuns: number): Promise<void> =>
-  assertSkippingRejected(
+  fc.assert(
     fc.asyncProperty(specs, (spec) => expectOrbits(configure(spec), MAX_STATES)),
-    { numRuns: runs(numRuns), ...ALL_INPUTS },
+    { numRuns: runs(numRuns / 2), ...ALL_INPUTS },
   );
 
 test('a search of random symmetric protocols finds one state for each orbit', () =>

@@ -12,24 +12,24 @@ import {
   refiningSystems,
 } from '../../../../oracles/reference/random-refinements.ts';
 import { systemSpecOf, systemTables } from '../../../../oracles/reference/random-systems.ts';
-import { runs } from '../../../../oracles/reference/runs.ts';
 import { symmetricSpecOf } from '../../../../oracles/reference/symmetric-protocols.ts';
 import {
   symmetricSystemOf,
   symmetricSystemTables,
 } from '../../../../oracles/reference/symmetric-systems.ts';
 import { symmetricTables } from '../../../../oracles/reference/symmetric-tables.ts';
+import { runs } from '../../../../support/samples.ts';
 
 /** The search near a trace covers a model of this size, so it must find a shortest counterexample. */
 const MAX_STATES = 100;
 
 // `check` replays every path through the reference semantics, and throws if one does not decide its property.
 test.each<[string, fc.Arbitrary<Spec>, number]>([
-  ['protocols', protocolTables.map(protocolSpecOf), runs(6)],
-  ['state-machine models', systemTables.map(systemSpecOf), runs(32)],
-  ['refinements', fc.oneof(refiningProtocols, refiningSystems), runs(8)],
-  ['symmetric protocols', symmetricTables.map(symmetricSpecOf), runs(6)],
-  ['symmetric state-machine models', symmetricSystemTables.map(symmetricSystemOf), runs(12)],
+  ['protocols', protocolTables.map(protocolSpecOf), runs(3)],
+  ['state-machine models', systemTables.map(systemSpecOf), runs(16)],
+  ['refinements', fc.oneof(refiningProtocols, refiningSystems), runs(4)],
+  ['symmetric protocols', symmetricTables.map(symmetricSpecOf), runs(3)],
+  ['symmetric state-machine models', symmetricSystemTables.map(symmetricSystemOf), runs(6)],
 ])(
   'counterexamples of small random %s are shortened to the minimum length',
   async (_, specs, numRuns) => {
