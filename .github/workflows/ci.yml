@@ -10,36 +10,28 @@ concurrency:
   group: ${{ github.workflow }}-${{ github.ref }}
   cancel-in-progress: ${{ github.event_name == 'pull_request' }}
 jobs:
-  ci:
-    name: ${{ matrix.part }} on Node.js ${{ matrix.node }}
+  gate:
+    name: The gate on Node.js ${{ matrix.node }}
     runs-on: ubuntu-latest
-    timeout-minutes: 60
+    timeout-minutes: 45
     strategy:
       fail-fast: false
+      # Async code relies on private parts of each version. The nightly workflow has the newest release.
       matrix:
-        part: [quick, specs, long-1, long-2, long-3, long-4]
-        node: [lts/*]
-        # The oldest version that package.json allows, and the newest release.
-        include:
-          - { part: specs, node: 20.15.0 }
-          - { part: quick, node: latest }
-          - { part: specs, node: latest }
-          # Async code relies on private parts of each version.
-          - { part: async, node: 22 }
-          - { part: async, node: 24 }
+        node: [22, 24, lts/*]
     steps:
       - uses: actions/checkout@v6
       - uses: actions/setup-node@v6
         with: { node-version: '${{ matrix.node }}', cache: npm }
-      - run: .ci/run ${{ matrix.part }}
+      - run: .ci/run
       - uses: actions/upload-artifact@v6
-        if: ${{ !cancelled() && matrix.part != 'specs' }}
+        if: ${{ !cancelled() }}
         with:
-          name: test-times-${{ matrix.part }}-${{ strategy.job-index }}
-          path: node_modules/.cache/test-times
+          name: test-times-gate-${{ strategy.job-index }}
+          path: node_modules/.cache/test-times.tsv
           include-hidden-files: true
   oldest:
-    name: npm test on Node.js 20.15.0
+    name: README commands on Node.js 20.15.0
     runs-on: ubuntu-latest
     timeout-minutes: 30
     steps:
@@ -50,8 +42,9 @@ jobs:
       - run: npm ci
       - uses: actions/setup-node@v6
         with: { node-version: 20.15.0 }
+      - run: npm run check raft
       - run: npm test
-      - run: npm run test:medium
+      - run: npx vitest run --project slow
   other-systems:
     name: README commands on ${{ matrix.os }}
     runs-on: ${{ matrix.os }}
@@ -67,4 +60,4 @@ jobs:
       - run: npm install
       - run: npm run check raft
       - run: npm test
-      - run: npm run test:medium
+      - run: npx vitest run --project slow

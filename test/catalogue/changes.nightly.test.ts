@@ -1,9 +1,16 @@
-// Correct changes and mistakes that real implementations make, each checked in all default scopes of its spec.
+// A spec must accept correct changes of its model, and reject the mistakes that real implementations make.
+import { execFileSync } from 'node:child_process';
 import { readFileSync, writeFileSync } from 'node:fs';
-import { join } from 'node:path';
+import { join, resolve } from 'node:path';
 import { expect, test } from 'vitest';
 import { started } from '../unit/commands/cli/started.ts';
-import { checkIn, copyOfCatalogue, deleteLemmas, editModel } from './edited-catalogue.ts';
+import {
+  checkIn,
+  copyOfCatalogue,
+  deleteLemmas,
+  editModel,
+  WITH_LEMMAS,
+} from './edited-catalogue.ts';
 
 const HOLDS = { code: 0, outcome: 'holds' };
 
@@ -60,6 +67,23 @@ test('an end record holds without the one lemma that forbids it', async () => {
 });
 
 test.each([
+  [
+    'lost-acknowledgement',
+    'two-phase-commit-progress',
+    'the coordinator gets every acknowledgement that it awaits',
+  ],
+  [
+    'silent-empty-replica',
+    'observed-remove-set-progress',
+    'in the end all replicas have the same elements',
+  ],
+  ['raft-vote-not-saved', 'raft', 'a server keeps its vote until its term ends'],
+  [
+    'two-phase-commit-decision-not-saved',
+    'two-phase-commit',
+    'the coordinator never changes its decision',
+  ],
+  ['two-phase-commit-end-record', 'two-phase-commit', 'the coordinator never changes its decision'],
   [
     'membership-stale-acknowledgement',
     'raft-membership',
@@ -122,4 +146,57 @@ test('a proposer that takes the most frequent value passes paxos, which names th
     code: 1,
     outcome: 'violated',
   });
+});
+
+// The other scopes of these specs pass each of these mistakes.
+test.each([
+  ['fenced-update-second-answer', 'fenced-update', 'the stock only falls, by one at a time'],
+  ['ring-election-copied-list', 'ring-election', 'all know the same leader, the highest node'],
+])('the mistake %s fails %s under any network', async (patch, spec, property) => {
+  expect(await checkIn(copyOfCatalogue(patch), spec)).toMatchObject({
+    code: 1,
+    scope: 'any network',
+    violated: [property],
+  });
+});
+
+test('a release that frees any holder violates Exclusive grants, without the lemmas', async () => {
+  const project = copyOfCatalogue('fencing-release-frees-any-holder');
+  deleteLemmas(project);
+  expect(await checkIn(project, 'fencing')).toMatchObject({
+    code: 1,
+    violated: ['the lock is only granted when it is free'],
+  });
+});
+
+test('a last agent, which never prepares, refines transaction commit', async () => {
+  const project = copyOfCatalogue('two-phase-commit-last-agent');
+  deleteLemmas(project);
+  const { properties } = await checkIn(project, 'two-phase-commit', 'three participants');
+  expect(properties).toContainEqual(
+    expect.objectContaining({ name: 'it does only what transaction commit does', status: 'holds' }),
+  );
+});
+
+test('if a proposer is stuck without its timeout, the report says that the spec leaves it out', async () => {
+  const project = copyOfCatalogue('paxos-accept-to-promisers');
+  const { code, out } = await started(['paxos-progress', '--workers=1'], 'check', {}, project);
+  expect(out).toContain('The spec leaves out the action abandon.');
+  expect(code).toBe(1);
+});
+
+test('the specs compile without their lemmas', () => {
+  const project = copyOfCatalogue();
+  deleteLemmas(project);
+  const files = WITH_LEMMAS.map((name) => `specs/${name}.ts`);
+  for (const file of files)
+    expect(readFileSync(join(project, file), 'utf8')).not.toMatch(/lemmas\b.*[,;]$|lemmaVariants/m);
+  const config = { extends: resolve('tsconfig.json'), include: files };
+  writeFileSync(join(project, 'tsconfig.json'), JSON.stringify(config));
+  const compile = () =>
+    execFileSync(resolve('node_modules/.bin/tsc'), ['--checkers', '1'], {
+      cwd: project,
+      encoding: 'utf8',
+    });
+  expect(compile()).toBe('');
 });

@@ -15,7 +15,7 @@ import { raftProgressSpec } from '../../specs/raft-progress.ts';
 import { expectAgreement, searching } from '../oracles/reference/agreement.ts';
 import { exploreShifted } from '../oracles/reference/explorer.ts';
 
-test('with rising terms, votes can be split for ever', { tags: ['full'] }, async () => {
+test('with rising terms, votes can be split for ever', async () => {
   const result = await checkConfiguration(
     configure(raftProgressSpec, { variant: 'split-votes' }),
     searching('bfs'),
@@ -24,7 +24,7 @@ test('with rising terms, votes can be split for ever', { tags: ['full'] }, async
   expect(result.properties[0]).toMatchObject({ status: 'violated', rises: { term: 1 } });
 });
 
-test('with bounded terms, the election of a leader is undecided', { tags: ['full'] }, async () => {
+test('with bounded terms, the election of a leader is undecided', async () => {
   const absolute = configure(raftProgressSpec, { variant: 'split-votes', set: { rising: false } });
   const result = await checkConfiguration(absolute, searching('bfs'));
   expect(result).toMatchObject({ outcome: 'inconclusive', complete: true });
@@ -34,9 +34,7 @@ test('with bounded terms, the election of a leader is undecided', { tags: ['full
   });
 });
 
-test('with rising ballots, two proposers can duel for ever, and a single one decides', {
-  tags: ['full'],
-}, async () => {
+test('with rising ballots, two proposers can duel for ever, and a single one decides', async () => {
   const duel = await checkConfiguration(
     configure(paxosProgressSpec, { variant: 'duelling-proposers' }),
     searching('bfs'),
@@ -78,7 +76,7 @@ describe('Raft has the same verdicts with rising and with bounded terms', () => 
   });
   const all = searching('bfs', { keepGoing: true });
 
-  test.each([undefined, 'vote-not-durable'])('variant %s', { tags: ['full'] }, async (variant) => {
+  test.each([undefined, 'vote-not-durable'])('variant %s', async (variant) => {
     const [modulo, absolute] = await Promise.all(
       [true, false].map((rising) =>
         checkConfiguration(
@@ -93,7 +91,7 @@ describe('Raft has the same verdicts with rising and with bounded terms', () => 
     expect(statuses).toEqual([expected, expected]);
   });
 
-  test('and agrees with the reference engine', { tags: ['full'] }, async () => {
+  test('and agrees with the reference engine', async () => {
     const settings = { servers: 2, inFlight: 1, crash: 0, maxLog: 0 };
     const configuration = configure(small, { set: settings });
     const findings = exploreShifted(configuration);

@@ -19,10 +19,7 @@ async function extent(spec: Spec, name: string, mode: string): Promise<string> {
   return (await holds(spec, name, mode, 0)) ? 'as long as there is no partition' : 'no';
 }
 
-test('no mode is both linearizable and available under a partition', {
-  tags: ['full'],
-  timeout: 120_000,
-}, async () => {
+test('no mode is both linearizable and available under a partition', async () => {
   const rows: (readonly string[])[] = [];
   for (const mode of ['CP', 'AP', 'CA'])
     rows.push([

@@ -22,15 +22,11 @@ const SMALL: readonly { readonly spec: Spec; readonly set: Settings }[] = [
   { spec: capRegisterSpec, set: { mode: 'CA', requests: 1, partition: 1 } },
 ];
 
-test.each(SMALL)(
-  '$spec.name: search and reference explorer agree, with $set',
-  { tags: ['full'] },
-  ({ spec, set }) => {
-    const configuration = configure(spec, { set });
-    const properties = configuration.properties.filter(({ kind }) => !isLiveness(kind));
-    return expectAgreementOf({ ...configuration, properties });
-  },
-);
+test.each(SMALL)('$spec.name: search and reference explorer agree, with $set', ({ spec, set }) => {
+  const configuration = configure(spec, { set });
+  const properties = configuration.properties.filter(({ kind }) => !isLiveness(kind));
+  return expectAgreementOf({ ...configuration, properties });
+});
 
 /** The status of mutual exclusion, with one request each and only the given faults. */
 async function excludes(set: Settings): Promise<string | undefined> {
@@ -39,9 +35,7 @@ async function excludes(set: Settings): Promise<string | undefined> {
   return properties.find(({ name }) => name === 'critical sections exclude each other')?.status;
 }
 
-test('the least sufficient margin is four times the drift and one tick', {
-  tags: ['full'],
-}, async () => {
+test('the least sufficient margin is four times the drift and one tick', async () => {
   expect(await excludes({ drift: 0, expiry: 2, margin: 1 })).toBe('holds');
   expect(await excludes({ drift: 0, expiry: 2, margin: 0 })).toBe('violated');
   expect(await excludes({ drift: 1, expiry: 6, margin: 5 })).toBe('holds');

@@ -1,0 +1,67 @@
+/** Compares the catalogue with `counterexamples/`, as far as that is cheap. At night, `check --all --strict` compares everything. */
+
+import { readFileSync } from 'node:fs';
+import { describe, expect, test } from 'vitest';
+import { minBy } from '../../checker/language/collections.ts';
+import type { SpecResults } from '../../checker/output/report/spec-results.ts';
+import { allSpecs } from '../support/all-specs.ts';
+import { checkCommand, run } from '../unit/commands/cli/fake-io.ts';
+import { started } from '../unit/commands/cli/started.ts';
+
+/** Even the smallest scope of these specs takes more than five CPU seconds. */
+const EXPENSIVE = [
+  'etcd-raft',
+  'mongo-reconfig',
+  'multi-paxos',
+  'object-store-log',
+  'paxos-three-ballots',
+  'viewstamped-three-views',
+];
+
+const RESULTS = 'counterexamples/results.json';
+const results: readonly SpecResults[] = JSON.parse(readFileSync(RESULTS, 'utf8'));
+const withFile = (path: string) => ({ files: new Map([[path, readFileSync(path, 'utf8')]]) });
+
+/** A covering state takes about as long as a hundred ordinary ones. */
+const costOf = ({ parameters, states }: SpecResults['scopes'][number]) =>
+  parameters['network'] === 'any' ? 100 * states : states;
+
+test('every spec has saved results', () => {
+  expect(results.map(({ spec }) => spec).sort()).toEqual(allSpecs.map(({ name }) => name).sort());
+});
+
+// `--all` compares the guarantees before it searches, so a limit of one state suffices.
+test('every guarantee is as saved', async () => {
+  const { out, err } = await started(
+    ['--all', '--max-states=1', '--format=json', '--workers=1'],
+    'check',
+    {},
+    '.',
+  );
+  expect(JSON.parse(out).guarantees, err).toEqual([]);
+});
+
+describe.each(results)('$spec', ({ spec: name, scopes, variants }) => {
+  const spec = allSpecs.find((one) => one.name === name)!;
+
+  test('replays the trace of each variant', async () => {
+    expect(variants.map((variant) => variant.name)).toEqual(Object.keys(spec.variants));
+    // A variant that makes a witness unreachable has no trace.
+    for (const variant of variants.filter(({ steps }) => steps !== undefined)) {
+      const file = `counterexamples/${name}/${variant.name}.json`;
+      const { code, out, err } = await run(['replay', file], [spec], withFile(file));
+      expect(code, out + err).toBe(0);
+    }
+  });
+
+  test.skipIf(EXPENSIVE.includes(name))(
+    `has the saved counts in its smallest scope ${name}`,
+    async () => {
+      const { name: scope, states, transitions, depth } = minBy(scopes, costOf)!;
+      // With `--keep-going`, as with `--all`, no hunts accompany the search.
+      const options = ['--keep-going', '--format=json', ...(scope ? [`--scope=${scope}`] : [])];
+      const { out, err } = await checkCommand(spec, ...options);
+      expect(JSON.parse(out), err).toMatchObject({ outcome: 'holds', states, transitions, depth });
+    },
+  );
+});
