@@ -56,7 +56,6 @@ async function checkWith(workers: number, isDeep: boolean) {
 
 for (const isDeep of [true, false])
   test(`${isDeep ? "a hunt's" : "the search's"} violation gives the same files with any number of workers, and no child outlives the command`, {
-    tags: isDeep ? [] : ['full'],
     timeout: 300_000,
   }, async () => {
     const alone = await checkWith(1, isDeep);

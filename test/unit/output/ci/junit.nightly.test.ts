@@ -39,7 +39,7 @@ const SCHEMA = `<xs:schema xmlns:xs="http://www.w3.org/2001/XMLSchema">${[
 const errorsOf = async (xml: string) =>
   (await validateXML({ xml: [{ fileName: 'junit.xml', contents: xml }], schema: [SCHEMA] })).errors;
 
-test('every committed counterexample is valid', { tags: ['full'] }, async () => {
+test('every committed counterexample is valid', async () => {
   expect(await errorsOf(toJUnit(suites))).toEqual([]);
   expect(await errorsOf('<testsuites name="a"/>')).not.toEqual([]);
 });

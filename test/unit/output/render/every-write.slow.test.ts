@@ -18,6 +18,7 @@ import { causeToText, executionToText } from '../../../../checker/output/render/
 import { NO_PROPERTY, traceOfExecution } from '../../../../checker/search/trace/build-trace.ts';
 import { statesOf } from '../../../../checker/search/trace/execution.ts';
 import type { Trace } from '../../../../checker/search/trace/trace.ts';
+import { runs } from '../../../support/samples.ts';
 import { walk } from '../../search/trace/walk.ts';
 
 const LONG = 'a long value '.repeat(30);
@@ -140,6 +141,6 @@ test.each([
       compared += fields.length;
     }
   });
-  fc.assert(property, { numRuns: 25, endOnFailure: true });
+  fc.assert(property, { numRuns: runs(40), endOnFailure: true });
   expect(compared).toBeGreaterThan(50);
 });

@@ -12,11 +12,11 @@ import { JustInTimeSearch } from '../../../../checker/systems/histories/just-in-
 import { findQueueContradiction } from '../../../../checker/systems/histories/queue-contradiction.ts';
 import { clientId } from '../../../../checker/systems/histories/recorded-call.ts';
 import { completedCalls } from '../../../../checker/systems/histories/timeline.ts';
-import { runs } from '../../../support/samples.ts';
+import { SEED } from '../../../support/samples.ts';
 import { hasOrder } from './brute-force.ts';
 import { some } from './recorded-register.ts';
 
-const SEEDS = range(0, runs(4000));
+const SEEDS = range(0, 4000).map((index) => 4000 * (SEED - 1) + index);
 const ORDERS = ['depth-first', 'breadth-first'] as const;
 
 type Random = (limit: number) => number;

@@ -14,7 +14,7 @@ import { canBeExplained } from '../../language/linearizability/brute-force.ts';
 import { type Run, runs } from '../../language/linearizability/random-runs.ts';
 
 /** Set to 20000 to compare more. */
-const RUNS = Number(process.env['HISTORIES'] ?? 500);
+const RUNS = 500;
 
 const historyOf = ({ events }: Run): readonly RecordedCall[] =>
   events.flatMap(({ client, call }, from) => {

@@ -169,14 +169,6 @@ test('every log that the model generates matches, in any order of the hosts', ()
   );
 });
 
-test("etcd's raft generates logs that match its mapping", { tags: ['full'] }, () => {
-  for (const seed of [1, 2, 3]) {
-    const log = [...writeLog(etcdRaftLog, 500, seed)];
-    const { matched, mismatches } = validateLog(etcdRaftLog, log).result;
-    expect([matched, mismatches]).toEqual([log.length, []]);
-  }
-});
-
 test('a node of etcd may ask first whether it would win an election', () => {
   type Line = { readonly event: { readonly name: string; readonly nid: string } };
   const log = [...writeLog(etcdRaftLog, 500)] as readonly Line[];

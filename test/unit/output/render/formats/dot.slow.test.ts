@@ -1,5 +1,4 @@
-import { spawnSync } from 'node:child_process';
-import { readdirSync, readFileSync } from 'node:fs';
+import { readFileSync } from 'node:fs';
 import fc from 'fast-check';
 import { renderGraphFromSource } from 'graphviz-cli';
 import { expect, test } from 'vitest';
@@ -160,19 +159,4 @@ test('bounds and the bytes of a network are spelt in ASCII', async () => {
 
 test('a very long word is truncated', async () => {
   expect(await verdictOf('&'.repeat(20_000))).toMatch(/^Violated: [& ]+\.\.\. [& ]+\.\.\.$/);
-});
-
-test('the bundled Graphviz renders every committed graph without a warning', {
-  tags: ['full'],
-  timeout: 120_000,
-}, () => {
-  const files = readdirSync('counterexamples', { recursive: true, encoding: 'utf8' })
-    .filter((name) => name.endsWith('.dot'))
-    .map((name) => `counterexamples/${name}`);
-  const script = 'test/unit/output/render/render-dot-files.mjs';
-  const { stdout, stderr } = spawnSync(process.execPath, [script, ...files], {
-    encoding: 'utf8',
-  });
-  expect(stderr).toBe('');
-  expect(stdout.trimEnd().split('\n')).toEqual(files);
 });

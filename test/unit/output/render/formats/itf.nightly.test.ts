@@ -36,7 +36,7 @@ function read(expression: Json | undefined): Json {
 /** A value as text, without the # in field names, which the format does not have. */
 const plain = (form: Json | undefined): string => formatJson(form ?? null).replaceAll('#', '');
 
-test('every committed counterexample is read back, state by state', { tags: ['full'] }, () => {
+test('every committed counterexample is read back, state by state', () => {
   for (const [path, trace] of committed) {
     const { vars, states, loop }: Itf = JSON.parse(traceToItf(trace));
     const names = vars.filter((name) => !name.startsWith('mbt::'));

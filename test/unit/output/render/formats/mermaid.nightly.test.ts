@@ -48,7 +48,7 @@ test('a state-machine model', () => {
   `);
 });
 
-test('Mermaid reads every committed counterexample', { tags: ['full'] }, async () => {
+test('Mermaid reads every committed counterexample', async () => {
   for (const [path, trace] of [...committed, ['every environment', everyEnvironment] as const]) {
     expect(await typeOf(traceToMermaid(trace)), path).toBe('sequence');
   }

@@ -27,9 +27,7 @@ const CAPPED = { format: 'holds-trace/3', otherDraws: [] };
 const savedJson = ({ files }: Ran) =>
   [...files].find(([path]) => path.endsWith('.json'))?.[1] ?? '';
 
-test('a loop whose other draws take 148,802 steps is reported and saved as one cycle', {
-  tags: ['full'],
-}, async () => {
+test('a loop whose other draws take 148,802 steps is reported and saved as one cycle', async () => {
   const checked = await checkCommand(hopeless, '--set', 'lucky=true');
   expect(checked.text).toContain('(32 steps forever)');
   expect(checked.text).toContain('luck cannot help, but no replay has confirmed that');

@@ -49,9 +49,7 @@ describe.skipIf(!existsSync(join(FOLDER, 'etcd-raft.ndjson')))('logs of real sys
     expect(explained(wrong).mismatches[0]?.line).toBe(number);
   });
 
-  test('three bugs in the model are three groups of mismatches, the most frequent first', {
-    tags: ['full'],
-  }, () => {
+  test('three bugs in the model are three groups of mismatches, the most frequent first', {}, () => {
     const wrong = sendingOthers(etcdRaftLog, (message) => {
       switch (message.kind) {
         case 'refusal':

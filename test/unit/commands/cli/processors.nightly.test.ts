@@ -57,9 +57,7 @@ test('a function that never returns in a child process is named, and an interrup
   expect(err).toContain('action "up" did not return. The check was interrupted');
 });
 
-test('the rounds of a guided search give the same report with any number of workers', {
-  tags: ['full'],
-}, async () => {
+test('the rounds of a guided search give the same report with any number of workers', async () => {
   const search = ['--set', 'managers=9', '--strategy', 'guided', '--max-states', '150000'];
   const reportOf = async (workers: string) => {
     const args = [

@@ -10,7 +10,7 @@ const STRONGEST = { 'si-without-g-single': 'snapshot isolation', 'huge-scc': 'se
 
 describe.skipIf(HOLDS_REAL_LOGS === '')('histories of Elle', () => {
   for (const [name, strongest] of Object.entries(STRONGEST))
-    test(name, { tags: name === 'huge-scc' ? ['full'] : [], timeout: 120_000 }, () => {
+    test(name, () => {
       const file = `${HOLDS_REAL_LOGS}/elle/${name}.edn`;
       const lines = readFileSync(file, 'utf8').split('\n');
       const checked = checkTransactionFile(file, lines, 'strictly serializable');

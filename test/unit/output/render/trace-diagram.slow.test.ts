@@ -7,6 +7,7 @@ import { drawSequenceDiagram } from '../../../../checker/output/render/sequence-
 import { traceToDiagram } from '../../../../checker/output/render/trace-diagram.ts';
 import { traceFromJson } from '../../../../checker/output/render/trace-json.ts';
 import type { Trace } from '../../../../checker/search/trace/trace.ts';
+import { runs } from '../../../support/samples.ts';
 import { traceToSvg } from './trace-to-svg.ts';
 import {
   everyEnvironment,
@@ -111,7 +112,7 @@ describe('for random traces', () => {
           for (const other of boxes.slice(index + 1))
             expect(overlap(box, other) ? `${box.name} and ${other.name}` : '').toBe('');
       }),
-      { numRuns: 30 },
+      { numRuns: runs(60) },
     );
   });
 
@@ -128,7 +129,7 @@ describe('for random traces', () => {
         );
         expect(through).toEqual([]);
       }),
-      { numRuns: 30 },
+      { numRuns: runs(60) },
     );
   });
 
@@ -143,7 +144,7 @@ describe('for random traces', () => {
           displayStepsOf(trace).flatMap(({ isNoOp, number }) => (isNoOp ? [] : [number])),
         );
       }),
-      { numRuns: 30 },
+      { numRuns: runs(60) },
     );
   });
 });
