@@ -33,3 +33,13 @@ export async function expectToReplay(path: string, specs: readonly Spec[]): Prom
   expect.soft(code, `${path}\n${out}${err}`).toBe(0);
   return out;
 }
+
+/** Times and texts may differ from those in a trace, but the violated property may not. */
+export async function expectSameEnding(path: string, specs: readonly Spec[]): Promise<void> {
+  const report = await expectToReplay(path, specs);
+  const { name, shows } = JSON.parse(readFileSync(path, 'utf8')).property;
+  if (shows !== 'violation') return;
+  // The heading may also name a bound before the property, and its formal name after it.
+  const violated = /^Violated[^:\n]*: (.*)$/m.exec(report)?.[1];
+  expect([violated, violated?.replace(/ \(.*\)$/, '')], report).toContain(name);
+}
