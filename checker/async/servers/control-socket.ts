@@ -2,9 +2,10 @@
 
 import type { Socket } from 'node:net';
 import { ModelError } from '../../language/errors.ts';
+import type { BackupFile } from './backup-file.ts';
 import { peerOf, sockets } from './sockets.ts';
 import type { Endpoint } from './url.ts';
-import { type ConfirmableBackup, startWatchdog } from './watchdog.ts';
+import { type LastRequest, startWatchdog, type Watchdog } from './watchdog.ts';
 
 /** How long Holds waits for a connection, and for a response to a request of its own. */
 const CONNECT_SECONDS = 10;
@@ -22,7 +23,7 @@ export class ControlSocket<Reply> {
   /** Why the connection has ended, if it has. */
   failure: ModelError | undefined;
   #isEstablished = false;
-  #dismissWatchdog = (): void => undefined;
+  #watchdog: Watchdog | undefined;
   readonly #label: string;
   readonly #pendingReplies: { resolve(reply: Reply): void; reject(error: Error): void }[] = [];
 
@@ -71,19 +72,22 @@ export class ControlSocket<Reply> {
     return Promise.all(Array.from({ length: count }, reply));
   }
 
-  /** Makes a watchdog process send these bytes if this thread dies before `close` or `dismissWatchdog`. */
-  sendOnDeath(bytes: Buffer, fallback?: ConfirmableBackup): void {
-    this.#dismissWatchdog = startWatchdog(this.socket, bytes, fallback);
+  /** Makes a watchdog process send this request, after any earlier ones, if this thread dies before `close`. */
+  sendOnDeath(request: LastRequest): void {
+    this.#watchdog ??= startWatchdog(this.socket);
+    this.#watchdog?.add(request);
   }
 
-  dismissWatchdog(): void {
-    this.#dismissWatchdog();
+  /** The same for a request that restores the data of a backup, which is deleted once the response contains `confirmation`. */
+  restoreOnDeath(bytes: Buffer, confirmation: string, { path, advice }: BackupFile): void {
+    const failure = `${this.#label}: Holds could not restore the data after its check was cut short. ${advice}`;
+    this.sendOnDeath({ bytes, confirmation, failure, backup: path });
   }
 
   /** Resolves once the server has closed its end, and so has released this connection's locks. */
   async close(): Promise<void> {
     controlSockets.delete(this);
-    this.dismissWatchdog();
+    this.#watchdog?.dismiss();
     if (this.socket.destroyed) return;
     if (!this.#isEstablished || this.#pendingReplies.length > 0) this.socket.destroy();
     else this.socket.setTimeout(1000, () => this.socket.destroy()).end();

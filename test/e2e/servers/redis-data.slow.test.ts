@@ -98,8 +98,8 @@ test('keys that the server cannot restore stay in a file', async () => {
   }).catch(String);
   expect(message).toContain('OOM');
   command('CONFIG SET maxmemory 0');
-  expect(await refusalOf({ cache: redis(url) })).toBe('accepted');
-  const [, file = 'no file'] = /redis-cli -u YOUR_URL --pipe < (\S+)/.exec(`${message}`) ?? [];
+  expect(await refusalOf({ cache: redis(url) })).toContain('differs from its backup');
+  const [, file = 'no file'] = /--pipe < (\S+)/.exec(`${message}`) ?? [];
   execFileSync('redis-cli', ['-p', `${server.port}`, '--pipe'], { input: readFileSync(file) });
   expect([digest(), folder.backups().length]).toEqual([before, 1]);
 });

@@ -30,7 +30,7 @@ const UNSAVED = `CREATE TYPE mood AS ENUM ('glad'); CREATE MATERIALIZED VIEW tot
   SELECT lo_unlink(oid) FROM pg_largeobject_metadata; SELECT lo_from_bytea(7, 'seed');
   CREATE EXTENSION tcn; CREATE TABLE queue AS SELECT 'seed' AS body; ALTER EXTENSION tcn ADD TABLE queue`;
 const { backups } = folder;
-const fileIn = (message: string) => /psql YOUR_URL -f (\S+)/.exec(message)?.[1] ?? 'no file';
+const fileIn = (message: string) => /^psql .* -f (\S+)/m.exec(message)?.[1] ?? 'no file';
 
 /** Seeds the database, and returns its dump. */
 async function seeded(sql: string): Promise<string> {
@@ -90,13 +90,13 @@ test('triggers and rules that are always enabled do not fire during the restorat
   expect([dumpOf(db.url), backups()]).toEqual([before, []]);
 });
 
-test('rows that cannot be put back stay in a file, which a later check leaves alone', async () => {
+test('rows that cannot be put back stay in a file, which a later check names', async () => {
   await renew();
   const before = await seeded(EXPIRING);
   const message = await check(`DELETE FROM accounts; DELETE FROM offers; ${EXPIRE}`);
   expect(message).toContain('could not restore offers (new row for relation "offers" violates');
   expect(await db.sql('app_test', 'TABLE accounts')).toHaveLength(2);
-  expect(await check('DELETE FROM accounts')).toBe('accepted');
+  expect(fileIn(await check('DELETE FROM accounts'))).toBe(fileIn(message));
   await renew();
   load(db.url, fileIn(message));
   expect(dumpOf(db.url)).toBe(before);

@@ -14,6 +14,7 @@ import {
   type RedisServer,
   redisServer,
 } from '../../support/servers.ts';
+import { backupFolder } from './backup-folder.ts';
 import { ByHand, refusalOf, type World } from './by-hand.ts';
 import { PASSWORD, type TestPostgres, testPostgres } from './test-postgres.ts';
 
@@ -22,6 +23,8 @@ const test = anyTest.skipIf(missingPostgres ?? missingRedis);
 let db: TestPostgres;
 let cache: RedisServer;
 let redisUrl: string;
+// The backup that a restart leaves would keep later tests from using the database.
+backupFolder();
 
 beforeAll(async () => {
   [db, cache] = await Promise.all([testPostgres(), redisServer({ appendonly: 'no', save: '' })]);

@@ -4,13 +4,20 @@
  */
 
 import { ModelError } from '../../../language/errors.ts';
-import { type BackupFile, removeBackupFile, writeBackupFile } from '../backup-file.ts';
+import { type BackupFile, BackupFiles, removeBackupFile, shellWords } from '../backup-file.ts';
 import type { Endpoint } from '../url.ts';
 import { querySequences, queryTables } from './catalog.ts';
 import { type PostgresClient, StatementError } from './client.ts';
 import { bytesOf, queryMessage } from './messages.ts';
-import { UNDO_REDEFINITIONS } from './redefinitions.ts';
-import { type SavedRelation, saveSequence, saveTable } from './saved-relations.ts';
+import { END_OWN_BACKENDS } from './own-backends.ts';
+import {
+  EXACT_TEXT,
+  type SavedRelation,
+  saveSequence,
+  saveTable,
+  sequenceChecksum,
+  tableChecksum,
+} from './saved-relations.ts';
 import { literal } from './sql.ts';
 
 /** A table or sequence with its checksum at the start of the check. */
@@ -32,6 +39,29 @@ const vacuum = (tables: readonly SavedRelation[]) =>
     : [];
 
 const DUMP_SETTINGS = `SELECT format('SET client_encoding = UTF8; SET session_replication_role = replica; SELECT set_config(''search_path'', %L, false)', current_setting('search_path'))`;
+
+/** The command changes nothing unless it can load the whole file. */
+function backupFilesOf(endpoint: Endpoint): BackupFiles {
+  const { connectOptions: to, database, user } = endpoint;
+  const [host = '', port = ''] =
+    'path' in to ? to.path.split('/.s.PGSQL.') : [to.host, `${to.port}`];
+  const login = ['-h', host, '-p', port, ...(user ? ['-U', user] : []), '-d', database];
+  const command = `${shellWords('psql', ...login)} -X -q -1 -v ON_ERROR_STOP=1 -f`;
+  return new BackupFiles(endpoint, { extension: 'sql', command });
+}
+
+/** A query for one checksum of all relations, which does not depend on the session's format of times. */
+const digestQuery = (checksums: readonly string[]) =>
+  `${EXACT_TEXT}; SET LOCAL TimeZone = UTC; SELECT md5(${arrayOf(checksums)}::text)`;
+
+/** See `BackupFiles.requireRestored`. */
+export const requireRestoredBackups = (client: PostgresClient, endpoint: Endpoint) =>
+  backupFilesOf(endpoint).requireRestored(async () => {
+    const tables = (await queryTables(client)).filter(({ hasStorage }) => hasStorage);
+    const sequences = await querySequences(client);
+    const checksums = [...tables.map(tableChecksum), ...sequences.map(sequenceChecksum)];
+    return String(await client.run(digestQuery(checksums)));
+  });
 
 /** The data is restored from temporary tables, and also kept in a file in case that fails. */
 export class Backup {
@@ -62,13 +92,12 @@ export class Backup {
     const relations = await Promise.all((await Promise.all(saving)).map(withChecksum));
     await tryRestoration(client, endpoint, relations);
     await client.run(`PREPARE holds_probe AS ${probeQuery(relations)}`);
-    const digest = `SELECT md5(${arrayOf(relations.map(({ checksum }) => checksum))}::text)`;
+    const digest = digestQuery(relations.map(({ checksum }) => checksum));
     const confirmation = String(await client.run(digest));
     const dump = [await client.run(DUMP_SETTINGS), ...relations.map(({ dump }) => dump), ''];
-    const file = writeBackupFile(endpoint, dump.join(';\n'), 'sql', 'psql YOUR_URL -f');
-    const lastRequest = queryMessage(`${emergencyRestoreScript(relations)}; COMMIT; ${digest}`);
-    const lastRequests = bytesOf([lastRequest, queryMessage(UNDO_REDEFINITIONS)]);
-    client.control.sendOnDeath(lastRequests, { ...file, confirmation });
+    const file = backupFilesOf(endpoint).write(dump.join(';\n'), confirmation);
+    const lastQueries = [END_OWN_BACKENDS, emergencyRestoreScript(relations), digest];
+    client.control.restoreOnDeath(bytesOf(lastQueries.map(queryMessage)), confirmation, file);
     return new Backup(client, relations, file);
   }
 
@@ -145,8 +174,8 @@ async function tryRestoration(
 }
 
 /**
- * One statement that restores every relation that it can, and does nothing if it is sent again. Its locks make it wait for the statements
- * that a dead process has left running.
+ * One statement that restores every relation that it can, and does nothing if it is sent again. Its locks make it wait until the sessions
+ * of a dead process have ended.
  */
 function emergencyRestoreScript(relations: readonly SavedRelation[]): string {
   const locks = relations.flatMap(({ id, deleteSql }) =>

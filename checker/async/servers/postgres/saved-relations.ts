@@ -23,7 +23,13 @@ export interface SavedRelation {
 }
 
 /** With these settings, the text of a value is exact, and every session reads it in the same way. */
-const EXACT_TEXT = `SET LOCAL DateStyle = ISO; SET LOCAL IntervalStyle = postgres`;
+export const EXACT_TEXT = `SET LOCAL DateStyle = ISO; SET LOCAL IntervalStyle = postgres`;
+
+export const tableChecksum = ({ id, columns, generatedColumns }: PostgresTable): string =>
+  checksumQuery(id, [...columns, ...generatedColumns].join());
+
+export const sequenceChecksum = ({ id }: Sequence): string =>
+  `SELECT last_value || ', ' || is_called FROM ${id}`;
 
 /**
  * VACUUM records that a table is empty, and with other statistics a statement gets another plan and takes other locks. This returns the
@@ -62,7 +68,7 @@ export async function saveTable(
   return {
     id,
     probe: versionQuery(`ONLY ${id}`),
-    checksum: checksumQuery(id, [...columns, ...table.generatedColumns].join()),
+    checksum: tableChecksum(table),
     deleteSql: withoutTriggers(remove),
     restoreSql: withoutTriggers(remove, `${insert} TABLE ${copy}`, statistics ?? ''),
     truncates: isTruncated ? referrers : [],
@@ -76,9 +82,10 @@ export async function saveTable(
 
 export async function saveSequence(
   client: PostgresClient,
-  { id }: Sequence,
+  sequence: Sequence,
 ): Promise<SavedRelation> {
-  const probe = `SELECT last_value || ', ' || is_called FROM ${id}`;
+  const { id } = sequence;
+  const probe = sequenceChecksum(sequence);
   const restoreSql = `SELECT setval(${literal(id)}, ${await client.run(probe)})`;
   return { id, probe, checksum: probe, restoreSql, dump: restoreSql };
 }
