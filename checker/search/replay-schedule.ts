@@ -6,6 +6,7 @@
 import type { Configuration } from '../language/spec/configuration.ts';
 import { checkConfiguration } from './check.ts';
 import type { ReplayResult } from './trace/replay.ts';
+import { withoutDate } from './trace/start-date.ts';
 import type { Trace } from './trace/trace.ts';
 
 export type ScheduleReplay = ReplayResult & {
@@ -41,7 +42,7 @@ export async function replaySchedule(
     options,
   );
   const trace = properties.find(({ name }) => name === property.name)?.trace;
-  if (trace !== undefined && isSameSchedule(essentials(trace.schedule), essentials(schedule)))
+  if (trace !== undefined && hasSameSteps(trace.schedule, schedule))
     return { verdict: 'confirmed', trace };
   const verb = property.shows === 'witness' ? 'reached' : 'violated';
   const others = properties.filter(
@@ -53,7 +54,7 @@ export async function replaySchedule(
       ? outdated
         ? `${outdated.seen} ${outdated.why}`
         : `"${property.name}" is not ${verb} when the code follows this schedule as far as it can`
-      : `"${property.name}" is still ${verb}, but the code now takes other steps: ${trace.schedule?.join(', ')}`,
+      : `"${property.name}" is still ${verb}, but the code now takes other steps: ${withoutDate(trace.schedule ?? []).join(', ')}`,
     ...others.map(({ name, reason }) => `"${name}" is violated: ${reason}`),
   ];
   const isOutdated = outdated !== undefined;
@@ -69,5 +70,9 @@ const essentials = (schedule: Trace['schedule']) =>
     ?.filter((key) => !/^wait(:full)?$|:exit$|:usual$|:timer(#\d+)?$/.test(key))
     .map((key) => key.replace(/:by-age$/, ''));
 
+/** Their dates may differ. */
 export const isSameSchedule = (left: Trace['schedule'], right: Trace['schedule']): boolean =>
-  JSON.stringify(left) === JSON.stringify(right);
+  JSON.stringify(left && withoutDate(left)) === JSON.stringify(right && withoutDate(right));
+
+export const hasSameSteps = (left: Trace['schedule'], right: Trace['schedule']): boolean =>
+  isSameSchedule(essentials(left), essentials(right));

@@ -3,6 +3,7 @@
  * so that upgrading Holds does not fail a project's CI.
  */
 
+import { withoutNumbers } from '../../async/tasks/moments.ts';
 import { ignoringErrors, UsageError } from '../../language/errors.ts';
 import { configure } from '../../language/spec/configuration.ts';
 import { settingsToRepeat } from '../../language/spec/effective-settings.ts';
@@ -12,9 +13,10 @@ import { type ComparedFile, isDrawing } from '../../output/report/regression.ts'
 import { runInMacrotask } from '../../search/limits/macrotask.ts';
 import { isSameSchedule, replaySchedule } from '../../search/replay-schedule.ts';
 import { replayTrace } from '../../search/trace/replay.ts';
+import { DATED_FORMAT } from '../../search/trace/start-date.ts';
 import type { Trace } from '../../search/trace/trace.ts';
 import type { Files } from '../io/files.ts';
-import { firstLineOf, type TextFile } from './counterexample-files.ts';
+import { defaultPath, firstLineOf, type TextFile } from './counterexample-files.ts';
 
 /**
  * Whether a committed file is equivalent to the new one, although its text differs. `partly` means that only the verdicts and visible steps
@@ -76,6 +78,27 @@ export function traceEquivalence(
     isConfirmed ??= isConfirmedTrace(readSiblingJson(path, files), trace, spec, signal);
     return isConfirmed;
   };
+}
+
+/**
+ * The trace whose files are compared or written. A date differs in every run, and so may the waits and the timestamps that follow from it. The
+ * committed trace therefore stays if the code confirms it, and its tasks take the same steps with the same settings as in the new one.
+ */
+export async function traceToCommit(trace: Trace, spec: Spec, files: Files, signal: AbortSignal) {
+  if (trace.format !== DATED_FORMAT) return trace;
+  const text = ignoringErrors(() => files.read(`${defaultPath(trace)}.json`)) ?? '';
+  const saved = ignoringErrors(() => traceFromJson(text));
+  const isSame = saved?.format === DATED_FORMAT && withoutDates(saved) === withoutDates(trace);
+  return isSame && (await isConfirmedTrace(text, trace, spec, signal)) ? saved : trace;
+}
+
+function withoutDates({ module, parameters, instead, steps }: Trace): string {
+  const ofTasks = steps.flatMap(({ transition, source }) =>
+    transition.kind === 'action' && transition.member !== undefined
+      ? [transition.member, withoutNumbers(transition.words ?? ''), source?.file, source?.line]
+      : [],
+  );
+  return JSON.stringify([module, parameters, instead, ofTasks]);
 }
 
 /** A whole file in DOT or SVG. */

@@ -61,6 +61,8 @@ export interface Regression {
   readonly hasOtherCounts?: boolean;
   /** Whether an update has only the outline of its trace, and therefore has not recorded it. */
   readonly isTraceCutOff?: boolean;
+  /** The length of its committed trace, if that stays although the new one began at another date, and so may have other waits. */
+  readonly keptSteps?: number | undefined;
 }
 
 /** A counterexample that the spec does not declare. Its files are saved, but never compared. */

@@ -366,16 +366,10 @@ function calendarOfPostgres({ db, rows }: Setup): void {
     expect(counterexample?.trace.schedule?.[0]).toMatch(/^wait:phase-/);
   });
 
-  const counterexampleInTwoHours = () =>
-    counterexampleAt('hour', (new Date().getUTCHours() + 2) % 24);
-
-  test('a bug in an hour that a round length reaches is found', async () => {
-    expect((await counterexampleInTwoHours())?.text).toContain('^ a late start');
-  });
-
-  // Bisection finds that hour first, so the schedule has a duration, which leads to another hour later on. `real-servers.md` states this limit.
-  test.fails('the schedule of such a bug has its date', async () => {
-    expect((await counterexampleInTwoHours())?.trace.schedule?.[0]).toMatch(/^wait:phase-/);
+  test('a bug in an hour that a round length reaches is found, and its schedule has its date', async () => {
+    const counterexample = await counterexampleAt('hour', (new Date().getUTCHours() + 2) % 24);
+    expect(counterexample?.text).toContain('^ a late start');
+    expect(counterexample?.trace.schedule?.at(-1)).toMatch(/^date:/);
   });
 
   test('an update reads no default, unless it names one', async () => {

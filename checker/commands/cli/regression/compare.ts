@@ -68,10 +68,19 @@ function specResultsOf(
   const isComplete = [original, ...variants].every(
     (row) => isAsDeclared(row.report) && !row.isTraceCutOff,
   );
-  const diagram = diagramOf(original);
-  return isComplete
-    ? [collectSpecResults(spec, guarantees, diagram, original.report, reports)]
-    : [];
+  if (!isComplete) return [];
+  const results = collectSpecResults(
+    spec,
+    guarantees,
+    diagramOf(original),
+    original.report,
+    reports,
+  );
+  const withKeptSteps = results.variants.map((variant, index) => ({
+    ...variant,
+    steps: variants[index]?.keptSteps ?? variant.steps,
+  }));
+  return [{ ...results, variants: withKeptSteps }];
 }
 
 /** Compares or rewrites `results.json` and the pages. */

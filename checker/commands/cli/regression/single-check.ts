@@ -13,7 +13,7 @@ import type { Regression } from '../../../output/report/regression.ts';
 import { violates } from '../../../search/results/combined-result.ts';
 import { buildScopes } from '../../check-spec.ts';
 import type { Files } from '../../io/files.ts';
-import { compareFiles, traceEquivalence } from '../../result-files/compare-files.ts';
+import { compareFiles, traceEquivalence, traceToCommit } from '../../result-files/compare-files.ts';
 import { readCommittedTrace, traceFiles } from '../../result-files/counterexample-files.ts';
 import { withLimitForRevision } from '../../result-files/results-json.ts';
 import type { RegressionRequest } from '../request.ts';
@@ -55,9 +55,12 @@ export async function checkAndCompare(
   const command = checkCommand(spec, { variant, scope });
   if (trace === undefined) return { report, command, files: [] };
   if (request.update && trace.outline) return { report, command, files: [], isTraceCutOff: true };
-  const all = traceFiles(withSources(withRuleComments(trace, spec), spec, false));
+  const written = await traceToCommit(trace, spec, files, signal);
+  const all = traceFiles(withSources(withRuleComments(written, spec), spec, false));
   const isEquivalent = traceEquivalence(trace, spec, files, signal);
-  return { report, command, files: await compareFiles(all, request.update, files, isEquivalent) };
+  const compared = await compareFiles(all, request.update, files, isEquivalent);
+  const keptSteps = written === trace ? undefined : written.steps.length;
+  return { report, command, files: compared, keptSteps };
 }
 
 /**

@@ -75,11 +75,14 @@ test.each([
   ['{', 'it is not JSON'],
   ['[]', 'trace is an empty array; it must be an object with named fields.'],
   ['null', 'trace is null; it must be an object with named fields.'],
-  ['{}', 'trace.format is missing; it must be holds-trace/1 or holds-trace/2 or holds-trace/3.'],
+  [
+    '{}',
+    'trace.format is missing; it must be holds-trace/1 or holds-trace/2 or holds-trace/3 or holds-trace/4.',
+  ],
   [`${'['.repeat(5000)}${']'.repeat(5000)}`, 'it is nested more than 1600 levels deep'],
   [
-    broken((trace) => ({ ...trace, format: 'holds-trace/4' })),
-    'trace.format is "holds-trace/4"; it must be holds-trace/1 or holds-trace/2 or holds-trace/3.',
+    broken((trace) => ({ ...trace, format: 'holds-trace/9' })),
+    'trace.format is "holds-trace/9"; it must be holds-trace/1 or holds-trace/2 or holds-trace/3 or holds-trace/4.',
   ],
   [broken((trace) => ({ ...trace, spec: 3 })), 'trace.spec is 3; it must be a string.'],
   [broken(({ spec: _, ...trace }) => trace), 'trace.spec is missing; it must be a string.'],
