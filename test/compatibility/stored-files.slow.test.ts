@@ -65,7 +65,7 @@ test('the sets have every format', () => {
   const formats = (files: readonly { format?: unknown }[]) => new Set(files.map((f) => f.format));
   expect(formats(sets.flatMap(resultsIn))).toEqual(new Set([undefined, 2, 3, 4]));
   expect(formats(tracesIn(STORED).map((path) => JSON.parse(read(path))))).toEqual(
-    new Set(['holds-trace/1', 'holds-trace/2', 'holds-trace/3']),
+    new Set(['holds-trace/1', 'holds-trace/2', 'holds-trace/3', 'holds-trace/4']),
   );
 });
 

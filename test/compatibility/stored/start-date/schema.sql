@@ -1,0 +1,1 @@
+CREATE TABLE deliveries (item text, created_at timestamptz DEFAULT now());
