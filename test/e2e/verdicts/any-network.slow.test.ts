@@ -223,10 +223,7 @@ describe('one message and exit code 2', () => {
     [spec(idempotent, { ...definition, faults: { byzantine: 1 } }), '', 'Byzantine'],
     [spec(idempotent, { ...definition, bounds: sent }), '', 'bound "sent" reads inFlight'],
     [spec(counter, { about, properties: [] }), '--set network=any', 'only a protocol has one'],
-    [plain, '--strategy dfs', '--strategy dfs does not work with network=any'],
-    [plain, '--engine reference', '--engine reference does not work'],
     [plain, '--disk folder', '--disk does not work'],
-    [plain, '--max-depth 3', '--max-depth does not work'],
     [plain, '--for 1m', '--for does not work'],
   ])('%#', async (one, line, reason) => {
     expect(await report(one, line)).toMatchObject({

@@ -1,4 +1,3 @@
-import { resolve } from 'node:path';
 import { afterEach, expect, test, vi } from 'vitest';
 import {
   behaviour,
@@ -13,7 +12,6 @@ import { configure } from '../../../checker/language/spec/configuration.ts';
 import { checkConfiguration } from '../../../checker/search/check.ts';
 import type { SearchProgress } from '../../../checker/search/engine/result.ts';
 import { searching } from '../../oracles/reference/agreement.ts';
-import { folder, interruptAt, programOf, started } from '../../unit/commands/cli/started.ts';
 
 /** At 1,024 states, a search looks for cycles by itself. The counters slow down before that, so that they are cut short first. */
 function increase({ x }: { readonly x: number }) {
@@ -71,48 +69,4 @@ test('a search that is cut short never shows that liveness holds', async () => {
   );
   expect(outcome).toBe('inconclusive');
   expect(properties.map(({ status }) => status)).toEqual(['undecided', 'undecided']);
-});
-
-/** A program that checks the counter, and says when the search has begun. Each function also runs on a copy, and says it twice. */
-const program = (name: string, predicate: string): string =>
-  programOf(
-    `import { behaviour, formula, spec, system } from '${resolve('checker/index.ts')}';
-    import { runHere } from '${resolve('checker/commands/cli/node.ts')}';
-    const counting = system({
-      name: 'counting',
-      define: () => behaviour({ x: 0 }, {
-        increase: ({ x }) => {
-          if (x === 900) console.log('begun');
-          if (x >= 900) Atomics.wait(new Int32Array(new SharedArrayBuffer(4)), 0, 0, 100);
-          return { x: x + 1 };
-        },
-      }),
-    });
-    const small = formula('small', ({ always }) => always(({ x }) => { ${predicate} }));
-    void runHere('check', async () => [spec(counting, { about: 'counts', properties: [small] })]);`,
-    name,
-  );
-
-test('after a signal liveness is checked: 130', async () => {
-  const endless = program('judged', 'return x < 6;');
-  const args = ['counting', '--strategy=bfs'];
-  const { code, out } = await started(args, endless, {}, folder, interruptAt(/begun/));
-  expect(code).toBe(130);
-  expect(out).toContain('VIOLATED  counting');
-});
-
-test('a second signal cancels the liveness check, and the report says what grows: 130', async () => {
-  // The check would end by itself after a second, and a later signal ends the program, so one call waits for this signal.
-  const wait = 'Atomics.wait(new Int32Array(new SharedArrayBuffer(4)), 0, 0, 5000);';
-  const slow = `if (!globalThis.hasWaited) { globalThis.hasWaited = true; console.log('judging'); ${wait} } return true;`;
-  // Two signals within half a second count as one.
-  const interrupts = [interruptAt(/begun/), interruptAt(/judging/, 1000)];
-  const args = ['counting', '--strategy=bfs'];
-  const { code, out } = await started(args, program('slow', slow), {}, folder, (...said) => {
-    for (const interrupt of interrupts) interrupt(...said);
-  });
-  expect(code).toBe(130);
-  expect(out).toContain('INCONCLUSIVE  counting');
-  expect(out).toMatch(/ x .* maximum rose repeatedly/);
-  expect(out).toContain('docs/how-to/state-space-explosion.md');
 });

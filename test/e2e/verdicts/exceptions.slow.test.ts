@@ -225,7 +225,7 @@ test('an exception during initialisation is an invalid model: 2, with its line',
   );
   expect({ code, out }).toEqual({ code: 2, out: '' });
   expect(err).toMatch(
-    /^early: initial of role reader failed: boom\n {2}at boom \(test\/e2e\/verdicts\/exceptions\.medium\.test\.ts:\d+\)\n$/,
+    /^early: initial of role reader failed: boom\n {2}at boom \(test\/e2e\/verdicts\/exceptions\.slow\.test\.ts:\d+\)\n$/,
   );
 });
 

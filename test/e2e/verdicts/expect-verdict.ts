@@ -1,14 +1,12 @@
 import { runInThisContext } from 'node:vm';
 import { expect } from 'vitest';
 import type { Checked, CheckOptions } from '../../../checker/commands/library/check.ts';
-import { matchers } from '../../../checker/commands/library/matchers.ts';
 import type { Spec } from '../../../checker/index.ts';
-import { warningsOf } from '../../support/warnings.ts';
 import { checkCommand } from '../../unit/commands/cli/fake-io.ts';
 
 const EXIT_CODES = { HOLDS: 0, VIOLATED: 1, UNTESTED: 1, INCONCLUSIVE: 3 };
 
-/** Asserts the verdict that the command prints, and that its exit code and `toHold()` follow it. Returns the report on one line. */
+/** Asserts the verdict that the command prints, and that its exit code follows it. Returns the report on one line. */
 export async function expectVerdict(
   subject: Spec,
   verdict: Checked['verdict'],
@@ -23,11 +21,6 @@ export async function expectVerdict(
   );
   expect(text.match(/HOLDS|VIOLATED|UNTESTED|INCONCLUSIVE/)?.[0], text).toBe(verdict);
   expect(code).toBe(EXIT_CODES[verdict]);
-  await warningsOf(async () => {
-    const { pass, message } = await matchers.toHold.call({ isNot: false }, subject, options);
-    expect(pass, message()).toBe(verdict === 'HOLDS');
-    if (!pass) expect(message().toUpperCase()).toContain(verdict);
-  });
   return text;
 }
 

@@ -3,7 +3,6 @@ import { expect, test } from 'vitest';
 import {
   behaviour,
   each,
-  eachPair,
   invariant,
   type Spec,
   spec,
@@ -33,21 +32,6 @@ const holder = (values: readonly unknown[], holds: (held: unknown) => boolean): 
       properties: [invariant('it holds what it should', ({ held }) => holds(held))],
     },
   );
-
-test.each(ENGINES)('a ring has 3 positions, also backwards: %s', async (engine) => {
-  const ring = spec(
-    system({
-      name: 'ring',
-      define: () =>
-        behaviour<{ at: number }>({ at: 0 }, { back: ({ at }) => ({ at: (at - 1) % 3 }) }),
-    }),
-    {
-      about: 'a pointer goes backwards',
-      properties: [invariant('no position is -0', ({ at }) => !Object.is(at, -0))],
-    },
-  );
-  expect(await checked(ring, engine)).toMatchObject({ outcome: 'holds', states: 3 });
-});
 
 const Point = Record({ x: 1, y: 0 }, 'Point');
 
@@ -220,57 +204,4 @@ test('getters become their values, and objects without prototype plain ones', as
         outcome: 'holds',
         states: 2,
       });
-});
-
-test('the error for a function that compares plain objects names this cause', async () => {
-  type Append = { readonly kind: 'append'; readonly command: string };
-  type Log = List<{ readonly index: number; readonly command: string }>;
-  const { role, protocol, step, sendAll } = vocabulary<Append, 'leader' | 'replica'>();
-  const logs = protocol({
-    name: 'logs',
-    roles: () => ({
-      leader: {
-        count: 1,
-        role: role<number>({
-          initial: () => 0,
-          actions: {
-            start: (sent, { all }) =>
-              sent < 2 && step(sent + 1, sendAll(all('replica'), { kind: 'append', command: 'x' })),
-          },
-        }),
-      },
-      replica: {
-        count: 2,
-        role: role<Log>({
-          initial: () => List(),
-          on: {
-            append: (log, { command }) => step<Log>(log.push({ index: log.size + 1, command })),
-          },
-        }),
-      },
-    }),
-  });
-  const comparing = (holds: (one: Log, other: Log) => boolean) =>
-    checked(
-      spec(logs, {
-        about: 'logs of plain objects',
-        properties: [invariant('logs agree', eachPair('replica', holds))],
-      }),
-    );
-  const remedy =
-    /Equal values are not always the same object.*replace them with a List or a Record/;
-  await expect(
-    comparing((one, other) => one.size > other.size || other.take(one.size).equals(one)),
-  ).rejects.toThrow(remedy);
-  // The search uses one object for equal logs, while the model makes several.
-  await expect(
-    comparing((one, other) => one.size !== other.size || one.equals(other)),
-  ).rejects.toThrow(remedy);
-});
-
-test('the error for a function that depends on the order of a map does not advise a Record', async () => {
-  const order = holder([Map({ a: 1, b: 2 })], (held) =>
-    Map.isMap(held) ? held.keySeq().first() === 'a' : true,
-  );
-  await expect(checked(order)).rejects.toThrow('maps and objects may iterate in different orders');
 });

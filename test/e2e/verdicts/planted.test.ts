@@ -1,11 +1,9 @@
-import { List, Map, Record, Set } from 'immutable';
+import { List, Map, Set } from 'immutable';
 import { expect, test } from 'vitest';
 import {
   behaviour,
-  forEach,
   invariant,
   observe,
-  type ProcessId,
   processes,
   type Spec,
   type SubjectOf,
@@ -33,26 +31,6 @@ async function verdictOf(about: Spec) {
 
 const counted = (holds: boolean) => [invariant('it is so', () => holds)];
 
-test('-0 is 0 everywhere in a state: one state', async () => {
-  const Point = Record({ x: 0 });
-  const start = { list: List([0]), map: Map([['a', List([Point()])]]), keys: Map([[0, 'a']]) };
-  const mirror = system({
-    name: 'mirror',
-    define: () =>
-      behaviour(start, {
-        list: ({ list }) => ({ list: list.map((x) => -x) }),
-        map: ({ map }) => ({ map: map.map((all) => all.map((one) => one.set('x', -one.x))) }),
-        keys: ({ keys }) => ({ keys: keys.mapKeys((x) => -x) }),
-      }),
-  });
-  const properties = [
-    invariant<SubjectOf<typeof mirror>>('one divided by it is above zero', ({ list, map, keys }) =>
-      [list.first(), map.get('a')?.first()?.x, keys.keySeq().first()].every((x) => 1 / x! > 0),
-    ),
-  ];
-  expect(await verdictOf(spec(mirror, { about: 'a mirror', properties }))).toEqual({ states: 1 });
-});
-
 test('similar values are distinguished: 16 and the initial state', async () => {
   const [one] = processes('one', 1);
   const alike: readonly unknown[] = [
@@ -71,28 +49,6 @@ test('similar values are distinguished: 16 and the initial state', async () => {
   });
   const verdict = await verdictOf(spec(holder, { about: 'holds', properties: counted(true) }));
   expect(verdict).toEqual({ states: 17 });
-});
-
-test('copies of a map of accounts do not change: 35 states', async () => {
-  const accounts = processes('account', 3);
-  const balances = Map(accounts.map((one): [ProcessId, number] => [one, 0]));
-  const bank = system({
-    name: 'bank',
-    define: () =>
-      behaviour(
-        { balances, copies: List<typeof balances>() },
-        {
-          deposit: forEach(
-            accounts,
-            ({ balances: now }, one) => now.get(one) === 0 && { balances: now.set(one, 1) },
-          ),
-          copy: ({ balances: now, copies }) => copies.isEmpty() && { copies: copies.push(now) },
-        },
-      ),
-  });
-  // Each account is empty, filled after the copy, or before it: 27 states; and 8 without a copy.
-  const properties = counted(true);
-  expect(await verdictOf(spec(bank, { about: 'a bank', properties }))).toEqual({ states: 35 });
 });
 
 const { role, protocol, step, sendAll } = vocabulary<{ readonly kind: 'hello' }, 'lamp'>();

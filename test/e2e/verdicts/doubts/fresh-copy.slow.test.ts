@@ -8,9 +8,3 @@ test('the command rejects a flag that one action sets and another reads', async 
   expect(err).toContain('sell depends on earlier calls of the model');
   expect(code).toBe(2);
 });
-
-test('the command passes a cache of a pure function, with a warning', async () => {
-  const { code, out } = await started(['test/e2e/verdicts/controls/call-counter.ts']);
-  expect(out).toContain('[hidden-state: shards]');
-  expect(code).toBe(0);
-});

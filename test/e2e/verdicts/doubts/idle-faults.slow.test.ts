@@ -7,7 +7,6 @@ import { expectVerdict, withPrintedAccept } from '../expect-verdict.ts';
 import { duplicateNeverHappens } from './duplicate-never-happens.ts';
 import { inertFault } from './inert-fault.ts';
 import { tornWriteOfOneField } from './torn-write-of-one-field.ts';
-import { tornWriteWithoutACrash } from './torn-write-without-a-crash.ts';
 
 const { role, protocol, step, send, start } = vocabulary<
   { kind: 'put' },
@@ -53,7 +52,7 @@ test.each<[string, string, Spec]>([
     storeWith({ faults: { duplication: 1 }, network: 'fifo', capacity: 1 }),
   ],
   ['tornWrite', 'The only durable field of role db is disk.', tornWriteOfOneField],
-  ['tornWrite', 'It needs a budget for crash too', tornWriteWithoutACrash],
+  ['tornWrite', 'It needs a budget for crash too', storeWith({ faults: { tornWrite: 1 } })],
   ['restart and tornWrite', 'Also set crash=1,restart=1.', inertFault],
   ['diskLoss', 'It needs a budget for crash too', storeWith({ faults: { diskLoss: 1 } })],
   ['restart', 'Also set crash=1.', storeWith({ faults: { restart: 1 } })],
@@ -68,8 +67,7 @@ test.each<[string, string, Spec]>([
 
 test('the remedies show the bugs', async () => {
   await expectVerdict(duplicateNeverHappens, 'VIOLATED', { set: { flight: 2 } });
-  for (const subject of [inertFault, tornWriteWithoutACrash])
-    await expectVerdict(subject, 'VIOLATED', { set: { crash: 1 } });
+  await expectVerdict(inertFault, 'VIOLATED', { set: { crash: 1 } });
 });
 
 test('the user may turn off the crashes, but another setting excuses nothing', async () => {

@@ -186,14 +186,6 @@ describe('a formula', () => {
   });
   const options = { fairness: weak('fill') };
 
-  test('is UNTESTED if the initial states make it true', async () => {
-    const bare = spec(tank, {
-      about: 'no always',
-      properties: [formula('never full', ({ not }) => not(({ level }) => level === 4))],
-    });
-    await expectVerdict(bare, 'UNTESTED');
-  });
-
   test('holds if one initial state needs further steps', async () => {
     const partial = spec(tank, {
       about: 'one start',

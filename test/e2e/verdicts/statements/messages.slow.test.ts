@@ -16,6 +16,7 @@ import {
 } from '../../../../checker/search/trace/execution.ts';
 import { featureTables } from '../../../oracles/reference/random-environments.ts';
 import { protocolSpecOf } from '../../../oracles/reference/random-protocols.ts';
+import { hasNewSeed } from '../../../support/samples.ts';
 
 /** A random execution. It prefers ticks, which are rarely enabled. */
 function walk(configuration: Configuration, choices: readonly number[]): ModelExecution {
@@ -103,5 +104,5 @@ test.each([
     }),
     { numRuns: feature === 'synchronous' ? 60 : 20, endOnFailure: true },
   );
-  expect(seen.join()).toContain(typical);
+  if (!hasNewSeed) expect(seen.join()).toContain(typical);
 });

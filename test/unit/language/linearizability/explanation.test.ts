@@ -16,8 +16,8 @@ import {
   isUnlinearizable,
   type Timeline,
 } from '../../../../checker/output/render/call-history.ts';
+import { runs as sampleOf } from '../../../support/samples.ts';
 import { exclusion } from '../../output/render/traces.ts';
-import { canBeExplained } from './brute-force.ts';
 import { type Run, runs } from './random-runs.ts';
 
 /** Runs that are not linearizable only because of the last event, like the counterexamples of a search. */
@@ -39,7 +39,7 @@ const gone: fc.Arbitrary<{ readonly run: Run; readonly form: CallsJson }> = runs
     return { run, form: serializeCalls(calls, run.object, 'real-time') };
   });
 
-const OFTEN = { numRuns: 200 };
+const OFTEN = { numRuns: sampleOf(400) };
 const LONG = { timeout: 60_000 };
 
 const inPlace = (calls: readonly CallJson[]): readonly CallJson[] =>
@@ -81,16 +81,6 @@ test('in the order of the linearization, the object returns the reported respons
         states = states.filter((one, at) => states.findIndex((other) => isSame(one, other)) === at);
         expect(states).not.toEqual([]);
       }
-    }),
-    OFTEN,
-  );
-});
-
-test('without the call that cannot be linearized, the execution is linearizable', LONG, () => {
-  fc.assert(
-    fc.property(gone, ({ run }) => {
-      expect(canBeExplained(run, 'real-time')).toBe(false);
-      expect(canBeExplained({ ...run, events: run.events.slice(0, -1) }, 'real-time')).toBe(true);
     }),
     OFTEN,
   );

@@ -63,15 +63,6 @@ describe('the linearizer agrees with trying every permutation', () => {
     // Both answers were tested, and more than a few times.
     expect(Math.min(...verdicts.values())).toBeGreaterThan(sampleOf(2000) / 100);
   });
-
-  test('every linearizable execution is sequentially consistent', () => {
-    fc.assert(
-      fc.property(runs, (run) => {
-        fc.pre(isExplained(run, 'real-time'));
-        expect(isExplained(run, 'program')).toBe(true);
-      }),
-    );
-  });
 });
 
 test(

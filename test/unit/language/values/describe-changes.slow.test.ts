@@ -5,6 +5,7 @@ import { processes } from '../../../../checker/index.ts';
 import { canonicalJson, stringifyJson } from '../../../../checker/language/values/canonical.ts';
 import { describeChanges } from '../../../../checker/language/values/describe-changes.ts';
 import { formatJson } from '../../../../checker/language/values/format.ts';
+import { runs } from '../../../support/samples.ts';
 import { applyChange, editable, isSame } from './apply-changes.ts';
 import { families } from './value-families.ts';
 
@@ -142,7 +143,7 @@ test.each([
   [1, 100],
   [2, 40],
   [3, 8],
-])('different successors of a value of depth %i never print the same changes', (depth, numRuns) => {
+])('different successors of a value of depth %i never print the same changes', (depth, count) => {
   const property = fc.property(families(depth), ({ value, successors }) => {
     const ambiguous = List([value, ...successors])
       .groupBy((field) => changes({ field: value }, { field }).replaceAll('\n', ', '))
@@ -150,7 +151,7 @@ test.each([
       .filter(({ size }) => size > 1);
     expect(ambiguous.toJS()).toEqual({});
   });
-  fc.assert(property, { numRuns });
+  fc.assert(property, { numRuns: runs(count) });
 });
 
 test.each([
@@ -158,7 +159,7 @@ test.each([
   [1, 50],
   [2, 25],
   [3, 6],
-])('the changes of a value of depth %i turn it into its successor', (depth, numRuns) => {
+])('the changes of a value of depth %i turn it into its successor', (depth, count) => {
   const property = fc.property(families(depth, true), ({ value, successors }) => {
     for (const field of successors) {
       const [before, after] = [canonicalJson({ field: value }), canonicalJson({ field })];
@@ -167,5 +168,5 @@ test.each([
       expect(isSame(edited, editable(after)), lines.join('\n')).toBe(true);
     }
   });
-  fc.assert(property, { numRuns });
+  fc.assert(property, { numRuns: runs(count) });
 });

@@ -1,7 +1,7 @@
 import { createRequire } from 'node:module';
 import fc from 'fast-check';
 import * as immutable from 'immutable';
-import { expect, test } from 'vitest';
+import { beforeAll, expect, test } from 'vitest';
 import { speedUpImmutable } from '../../../../checker/language/values/fast-immutable.ts';
 import { ProcessId } from '../../../../checker/language/values/process-id.ts';
 
@@ -76,7 +76,18 @@ const { record: records, value: values } = fc.letrec<{ value: Made; record: Made
 });
 
 const { equals, hashCode } = immutable.Record({})();
-speedUpImmutable();
+const smallNode: object = Object.getPrototypeOf(Reflect.get(immutable.Map([[0, 0]]), '_root'));
+
+// Other test files share this copy of Immutable.js, so it gets its own methods back.
+beforeAll(() => {
+  const saved = [immutable.Record.prototype, smallNode].map(
+    (owner) => [owner, Object.getOwnPropertyDescriptors(owner)] as const,
+  );
+  speedUpImmutable();
+  return () => {
+    for (const [owner, methods] of saved) Object.defineProperties(owner, methods);
+  };
+});
 
 test('records are equal, and have the same hashes, as with the methods of Immutable.js', () => {
   const record = immutable.Record({})();

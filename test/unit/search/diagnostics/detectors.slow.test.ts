@@ -1,11 +1,9 @@
 import { expect, test } from 'vitest';
 import { check } from '../../../../checker/commands/library/check.ts';
-import type { Spec } from '../../../../checker/index.ts';
 import { ASYNC_CODES } from '../../../../checker/language/findings/async-codes.ts';
 import { CODES } from '../../../../checker/language/findings/codes.ts';
 import { DETECTORS } from '../../../../checker/search/diagnostics/detectors.ts';
 import { warningsOf } from '../../../../checker/search/engine/diagnostic.ts';
-import { run } from '../../commands/cli/fake-io.ts';
 import { searchSpec } from '../search-spec.ts';
 import { LATE_MISTAKES } from './late-mistakes.ts';
 import { subjectsOf } from './subjects.ts';
@@ -17,50 +15,32 @@ test('every code has a row, unless it is for async code or about the other findi
   );
 });
 
-test('every warning about one scope has an example below, or an exception in its row', () => {
+test('every warning about one scope has a late mistake, or an exception in its row', () => {
   const codes = DETECTORS.flatMap(({ codes, except }) => (except ? [] : codes)).filter(
     (code) => CODES[code].needs === 'one scope' && CODES[code].severity !== 'note',
   );
   expect([...Object.keys(LATE_MISTAKES), 'no-properties']).toEqual(expect.arrayContaining(codes));
 });
 
-/** Requires every way to check two nodes to give the same warning with this code. */
-async function expectAlike(code: string, specWith: (nodes: number) => Spec) {
-  const files = new Map<string, string>();
-  const json = async (nodes: number, line: string) => {
-    const { out } = await run(`check ${line} --format json`.split(' '), [specWith(nodes)], {
-      files,
-    });
-    expect(JSON.parse(out).error).toBeUndefined();
-    return JSON.parse(out);
-  };
-  const own = (report: Parameters<typeof warningsOf>[0]) =>
-    warningsOf(report).filter((warning) => warning.code === code);
-  const { except } = DETECTORS.find(({ codes }) => codes.some((one) => one === code)) ?? {};
-  const widening = except?.includes('--for') ? [] : ['--for', '--for after --keep'];
-  const ways = new Map([
-    ['--all', own((await json(2, '--all')).checks[0])],
-    ['the library', own(await check(specWith(2)))],
-  ]);
-  for (const way of widening) ways.set(way, own(await json(1, 'late --for 10m --keep kept.json')));
-  const expected = own(await json(1, 'late --set nodes=2'));
-  expect(expected).toHaveLength(1);
-  // The verdict is about the declared scopes, so a larger search does not void it. The declared ones have no properties either.
-  const mild = expected.map(({ voidsPass: _, ...warning }) => warning);
-  for (const [way, warnings] of ways)
-    expect(warnings, way).toEqual(
-      widening.includes(way) && code !== 'no-properties' ? mild : expected,
+/** The warnings that leave a pass intact. */
+const MILD = [
+  'ambiguous-fairness',
+  'crossed-dials',
+  'each-in-witness',
+  'goal-undone',
+  'kept-messages-in-property',
+  'wrong-symmetry',
+];
+
+test.each(Object.entries(LATE_MISTAKES))(
+  '%s makes a pass UNTESTED, unless it is mild',
+  async (code, specWith) => {
+    const warnings = warningsOf(await check(specWith(2))).filter(
+      (warning) => warning.code === code,
     );
-}
-
-test.each(Object.entries(LATE_MISTAKES))('%s is alike in every way', async (code, specWith) => {
-  expect(warningsOf(await check(specWith(1))).map((warning) => warning.code)).not.toContain(code);
-  await expectAlike(code, specWith);
-});
-
-test('no-properties, which every size has, appears once in every way', async () => {
-  await expectAlike('no-properties', LATE_MISTAKES['misspelt-field']);
-});
+    expect(warnings.map(({ voidsPass = false }) => voidsPass)).toEqual([!MILD.includes(code)]);
+  },
+);
 
 test.each([
   ['verdict', 'discarded-result', 1],

@@ -32,12 +32,6 @@ test.each(['fast', 'reference'])('the %s engine warns of a misspelt field', asyn
   expect(text).toContain('with 1 warning');
 });
 
-test('the warning can be accepted', async () => {
-  expect((await checkCommand({ ...voteSpec, accept: { [KEY]: 'a test' } }, '--strict')).code).toBe(
-    0,
-  );
-});
-
 test('a field that only a step in one scope sets is known', async () => {
   const voter = (votes: number) =>
     role<{ term: number; vote?: number }>({

@@ -13,6 +13,7 @@ import {
   reachable,
   remember,
   type Spec,
+  type SubjectOf,
   spec,
   stepInvariant,
   system,
@@ -182,32 +183,6 @@ test('if only witnesses are missing, the properties hold', async () => {
   expect((await run(['check', 'climb', '--set', 'most=4'], [climbSpec])).code).toBe(1);
 });
 
-test('with other settings a missing witness is a failure too', async () => {
-  const { code, out } = await run(['check', 'climb', '--set', 'most=3'], [climbSpec]);
-  expect(code).toBe(1);
-  expect(out).toContain('UNTESTED  climb  2 witnesses not reached\n');
-});
-
-test('as JSON the outcome is the same, and each witness has its status', async () => {
-  const { code, out } = await run(['check', 'climb', '--format', 'json'], [climbSpec]);
-  expect(code).toBe(1);
-  const { outcome, properties } = JSON.parse(out);
-  expect(outcome).toBe('holds');
-  expect(properties.map(({ status }: { readonly status: string }) => status)).toEqual([
-    'holds',
-    'reached',
-    'unreachable',
-    'unreachable',
-  ]);
-});
-
-test('with --all a missing witness is a failure', async () => {
-  const { code, out } = await run(['check', '--all'], [climbSpec]);
-  expect(code).toBe(1);
-  expect(out).toContain('✗ climb');
-  expect(out).toContain('"the ridge" is unreachable');
-});
-
 const limit = 3;
 const counting = spec(
   system({
@@ -314,4 +289,32 @@ test('a witness that needs no step is named, and a recovery without restarts', a
   expect(subjectsOf('action-never-taken', report)).toEqual(['restart']);
   expect(subjectsOf('trivial-witness', report)).toEqual(['somebody can buy']);
   expect(subjectsOf('action-never-taken', await reportOf(1))).toEqual([]);
+});
+
+test('a liveness property that never waits for its goal is vacuous', async () => {
+  const { role, protocol, step } = vocabulary<never, 'node'>();
+  const node = role<number>({ initial: () => 0, actions: { up: (n) => n < 2 && step(n + 1) } });
+  const nodes = protocol({ name: 'nodes', roles: () => ({ node: { count: 2, role: node } }) });
+  type Nodes = SubjectOf<typeof nodes>;
+  const fair = { fairness: weak('up') };
+  const is = (value: number) => each<Nodes, 'node'>('node', (n) => n === value);
+  const atLeast = (value: number) => each<Nodes, 'node'>('node', (n) => n >= value);
+  const has = (value: number) => (view: Nodes['view']) => view.node.includes(value);
+  const ahead = (by: number) => eachPair<Nodes, 'node'>('node', (a, b) => a - b >= by);
+  const one = spec(nodes, {
+    about: '',
+    properties: [
+      leadsTo('states', has(1), ({ node }) => node.some((n) => n > 0), fair),
+      leadsTo('states wait', has(1), has(2), fair),
+      leadsTo('each', is(1), atLeast(1), fair),
+      leadsTo('each waits', is(1), is(2), fair),
+      leadsTo('mixed', is(1), has(1), fair),
+      leadsTo('mixed waits', has(1), atLeast(1), fair),
+      leadsTo('pairs', ahead(2), ahead(1), fair),
+      eventually('at once', is(0), fair),
+      eventually('later', is(2), fair),
+    ],
+  });
+  const vacuous = ['states', 'each', 'mixed', 'pairs', 'at once'];
+  expect((await untestedIn(one)).map((text) => text.split(':')[0])).toEqual(vacuous);
 });

@@ -1,11 +1,12 @@
 import { describe, test } from 'vitest';
-import { range } from '../../../../../checker/language/collections.ts';
 import { configure } from '../../../../../checker/language/spec/configuration.ts';
-import { compare, expectSameStates, SAMPLE, SPECS, TITLE } from './same-states.ts';
+import { pbftSpec } from '../../../../../specs/pbft.ts';
+import { tendermintSpec } from '../../../../../specs/tendermint.ts';
+import { zyzzyvaSpec } from '../../../../../specs/zyzzyva.ts';
+import { expectSameStates } from './same-states.ts';
 
-describe.each(SPECS)('two rounds of $name', (spec) => {
-  test('do so with two traitors', () =>
-    expectSameStates(configure(spec, { set: { rounds: 2, traitors: 2 } })));
+describe.each([tendermintSpec, pbftSpec, zyzzyvaSpec])('two rounds of $name', (spec) => {
+  test.each([1, 2])('reach the states of a naive search (traitors: %i)', (traitors) =>
+    expectSameStates(configure(spec, { set: { rounds: 2, traitors } })),
+  );
 });
-
-test.each(range(SAMPLE + 1, 201))(TITLE, compare);

@@ -1,11 +1,11 @@
-import { describe, test } from 'vitest';
+import { test } from 'vitest';
 import { range } from '../../../../../checker/language/collections.ts';
 import { configure } from '../../../../../checker/language/spec/configuration.ts';
-import { compare, expectSameStates, SAMPLE, SPECS, TITLE } from './same-states.ts';
+import { runs, SEED } from '../../../../support/samples.ts';
+import { randomSignedSpec } from './random-protocols.ts';
+import { expectSameStates } from './same-states.ts';
 
-describe.each(SPECS)('two rounds of $name', (spec) => {
-  test('reach the states of a naive search', () =>
-    expectSameStates(configure(spec, { set: { rounds: 2 } })));
-});
-
-test.each(range(1, SAMPLE + 1))(TITLE, compare);
+test.each(range(SEED, SEED + runs(160)))(
+  'random signed protocol %i reaches the states of a naive search',
+  (seed) => expectSameStates(configure(randomSignedSpec(seed))),
+);

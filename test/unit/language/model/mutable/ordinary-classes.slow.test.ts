@@ -1,6 +1,7 @@
 import { expect, test } from 'vitest';
 import { check } from '../../../../../checker/commands/library/check.ts';
 import { eachPair, invariant, reachable, spec } from '../../../../../checker/index.ts';
+import { runs } from '../../../../support/samples.ts';
 import { SAMPLES, type Sample } from './examples/ordinary-classes.ts';
 import { mutableRole, protocol } from './probe.ts';
 
@@ -21,7 +22,9 @@ function observationsOf(Class: new () => Sample): ReadonlySet<string> {
   return new Set(INPUT_SEQUENCES.flatMap(withOthers));
 }
 
-test.each(Object.entries(SAMPLES))(
+const CLASSES = Object.entries(SAMPLES);
+
+test.each(CLASSES.slice(0, runs(CLASSES.length)))(
   'a property sees what live objects show: %s',
   async (_, Class) => {
     const role = mutableRole({
