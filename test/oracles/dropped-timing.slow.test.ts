@@ -1,4 +1,5 @@
 // Dropping the timing only adds executions, so whatever a timed search violates must not hold under any network.
+
 import { expect, test } from 'vitest';
 import {
   eachStep,
@@ -15,6 +16,7 @@ import { configure } from '../../checker/language/spec/configuration.ts';
 import { checkConfiguration } from '../../checker/search/check.ts';
 import type { CheckResult } from '../../checker/search/engine/result.ts';
 import { combineResults } from '../../checker/search/results/combined-result.ts';
+import { runs, SEED } from '../support/samples.ts';
 import { createRandomSource, type RandomSource, times } from './fuzz/random-source.ts';
 import { searching } from './reference/agreement.ts';
 
@@ -185,17 +187,13 @@ async function compare(seed: number) {
   };
 }
 
-async function expectAgreement(first: number, count: number) {
-  const results = [];
-  for (let seed = first; seed < first + count; seed++) results.push(await compare(seed));
-  expect(results.flatMap(({ wrong }) => wrong)).toEqual([]);
-  const telling = results.filter(
-    ({ isComplete, violated, holding }) => isComplete && violated > 1 && holding > 0,
-  );
-  expect(telling.length).toBeGreaterThan(0.7 * count);
-}
-
-test('nothing that the declared timing violates holds under any network', () =>
-  expectAgreement(0, 20));
-
-test('nor in further protocols', { tags: ['full'] }, () => expectAgreement(20, 80));
+test('nothing that the declared timing violates holds under any network', async () => {
+  const required = runs(24);
+  let telling = 0;
+  for (let index = 0; telling < required && index < 4 * required; index++) {
+    const { wrong, isComplete, violated, holding } = await compare(1000 * SEED + index);
+    expect(wrong).toEqual([]);
+    if (isComplete && violated > 1 && holding > 0) telling++;
+  }
+  expect(telling).toBe(required);
+});

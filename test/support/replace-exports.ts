@@ -1,7 +1,7 @@
 import { syncBuiltinESMExports } from 'node:module';
 
 /**
- * Replaces exports of a built-in module for the rest of the process, so only a file with a process of its own may call it. Unlike
+ * Replaces exports of a built-in module for the rest of the process, so a file that shares its process must put them back. Unlike
  * `vi.mock`, it also reaches the built checker, which Vitest does not transform.
  */
 export function replaceExports<Module extends object>(

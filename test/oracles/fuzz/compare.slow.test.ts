@@ -1,13 +1,11 @@
 import { expect, test } from 'vitest';
-import { runs } from '../../support/samples.ts';
+import { runs, SEED } from '../../support/samples.ts';
 import { compare } from './compare.ts';
 import { FAMILIES } from './families.ts';
 
-const { HOLDS_SEED = 1 } = process.env;
-
 test.each(FAMILIES)('the fast engine agrees with the oracle on $name', async (family) => {
   const required = runs(2 * family.weight);
-  const first = 1000 * Number(HOLDS_SEED);
+  const first = 1000 * SEED;
   let compared = 0;
   for (let seed = first; compared < required && seed < first + 1000; seed++) {
     const { searches, difference } = await compare(family, seed);

@@ -43,13 +43,6 @@ const ofCondition = fc.record({
   process: fc.nat(3),
 });
 
-/** Questions that depend only on local states, conditions and the history, not on messages and faults. */
-const ofProcesses: fc.Arbitrary<Condition> = fc.oneof(
-  { arbitrary: ofProcess, weight: 2 },
-  ofCondition,
-  fc.record({ about: fc.constantFrom('all low', 'history') }),
-);
-
 export const conditions: fc.Arbitrary<Condition> = fc.oneof(
   ofProcess,
   ofCondition,
@@ -70,25 +63,6 @@ export interface PropertyTable {
   readonly role: Name;
   readonly tree: Tree<Condition, Verdict>;
 }
-
-/** Properties of states that read local states alone. */
-export const propertiesOfProcesses: fc.Arbitrary<readonly PropertyTable[]> = fc.array(
-  fc.oneof(
-    fc.record({
-      kind: fc.constant('invariant' as const),
-      over: fc.constantFrom('whole', 'each', 'pair'),
-      role: fc.constantFrom<Name>('a', 'b'),
-      tree: trees(ofProcesses, verdicts(true)),
-    }),
-    fc.record({
-      kind: fc.constant('reachable' as const),
-      over: fc.constantFrom('whole', 'each', 'pair'),
-      role: fc.constantFrom<Name>('a', 'b'),
-      tree: trees(ofProcesses, verdicts(false)),
-    }),
-  ),
-  { minLength: 1, maxLength: 4 },
-);
 
 export const propertyTables = (roles: readonly Name[]): fc.Arbitrary<PropertyTable> => {
   const about = {

@@ -6,10 +6,9 @@ import { ReferenceSearch } from '../../../../checker/search/reference-engine/sea
 import { searching } from '../../../oracles/reference/agreement.ts';
 import { protocolTables } from '../../../oracles/reference/protocol-tables.ts';
 import { protocolSpecOf } from '../../../oracles/reference/random-protocols.ts';
+import { runs } from '../../../support/samples.ts';
 
-test('both engines find the same blocked steps in random protocols', {
-  timeout: 120_000,
-}, async () => {
+test('both engines find the same blocked steps in random protocols', async () => {
   const outcomes = new Set<boolean>();
   const agree = fc.asyncProperty(protocolTables, async (table) => {
     const configuration = { ...configure(protocolSpecOf(table)), properties: [] };
@@ -23,6 +22,6 @@ test('both engines find the same blocked steps in random protocols', {
     expect(blocked).toEqual(reference.neededLimits.blockingOf(configuration));
     outcomes.add(blocked !== undefined);
   });
-  await fc.assert(agree, { numRuns: 60 });
+  await fc.assert(agree, { numRuns: runs(80) });
   expect(outcomes.size).toBe(2);
 });

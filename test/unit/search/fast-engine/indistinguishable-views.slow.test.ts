@@ -23,6 +23,7 @@ import {
 } from '../../../../checker/search/fast-engine/memo/call-context.ts';
 import { WholeReads } from '../../../../checker/search/fast-engine/memo/whole-reads.ts';
 import { LayoutChange } from '../../../../checker/search/fast-engine/slots/slots.ts';
+import { hasNewSeed } from '../../../support/samples.ts';
 import { searchSpec } from '../search-spec.ts';
 
 /** A view, followed by views and real values to compare it with, both equal and different ones. */
@@ -83,6 +84,13 @@ const OPERATIONS: { readonly [name: string]: Operation } = {
   'Object.isFrozen': (view) => [Object.isFrozen(view), view],
   'Object.freeze': (view) => Object.freeze(view),
 };
+
+/** Each operation takes two searches, so the gate has only a few, which use the traps of a proxy. */
+const IN_THE_GATE = ['isDeepStrictEqual', 'is after hashing', 'in', 'object spread'];
+
+const operations = Object.entries(OPERATIONS).filter(
+  ([name]) => hasNewSeed || IN_THE_GATE.includes(name),
+);
 
 /** The contents of a result, without the order of its keys. */
 function show(result: unknown): string {
@@ -277,7 +285,7 @@ async function resultOf(kind: Kind, operation: Operation, engine: 'plain' | 'ref
 }
 
 test.each(Object.entries(KINDS))('%s behaves like the real value', async (_, kind) => {
-  for (const [name, operation] of Object.entries(OPERATIONS))
+  for (const [name, operation] of operations)
     expect
       .soft(await resultOf(kind, operation, 'plain'), name)
       .toBe(await resultOf(kind, operation, 'reference'));
@@ -309,7 +317,7 @@ test.each(Object.entries(SELECTORS))(
     onTestFinished(() => checks.mockRestore());
     const initial = (): Pool =>
       Object.freeze({ a: 0, pool: Object.freeze({ a: 0, free: Set([1, 2]) }) });
-    for (const [name, operation] of Object.entries(OPERATIONS)) {
+    for (const [name, operation] of operations) {
       const answerFor = (view: object) => attempt(() => operation(view, select(initial())[0]));
       const real = answerFor(select(initial())[0]);
       const both = (members: Iterable<number>) => ([...members].length === 2 ? [7] : []);

@@ -7,6 +7,7 @@ import {
   PRUNED,
 } from '../../../../checker/search/liveness/graph.ts';
 import type { Obligation, Operator } from '../../../../checker/search/liveness/obligation.ts';
+import { runs } from '../../../support/samples.ts';
 import { bruteForce, decideSlowly, type Edge, type Problem } from './brute-force.ts';
 
 const OPERATORS: readonly Operator[] = [
@@ -124,10 +125,8 @@ function isViolation(problem: Problem, sorted: readonly Edge[], lasso: Lasso): b
   return isPath && closes && mayStop && isFair && isBad;
 }
 
-const LONGEST = { timeout: 120_000 };
-
 describe.each(OPERATORS)('%s', (operator) => {
-  test('agrees with brute force', LONGEST, () => {
+  test('agrees with brute force', () => {
     const verdicts = new Set<string>();
     fc.assert(
       fc.property(problems(operator), (problem) => {
@@ -139,7 +138,7 @@ describe.each(OPERATORS)('%s', (operator) => {
         if (decision.verdict === 'violated')
           expect(isViolation(problem, sorted, decision.lasso)).toBe(true);
       }),
-      { numRuns: 4000 },
+      { numRuns: runs(8000) },
     );
     expect([...verdicts].sort()).toEqual(['holds', 'undecided', 'violated']);
   });

@@ -19,11 +19,10 @@ import {
 import { configure } from '../../../../checker/language/spec/configuration.ts';
 import { checkConfiguration } from '../../../../checker/search/check.ts';
 import { searching } from '../../../oracles/reference/agreement.ts';
+import { runs } from '../../../support/samples.ts';
 import { compareFormulas } from './random-formulas.ts';
 
-test('the verdicts of random formulas agree with the oracle', { timeout: 120_000 }, async () => {
-  await compareFormulas(75);
-});
+test('the verdicts of random formulas agree with the oracle', () => compareFormulas(runs(1000)));
 
 const decided = async (one: Spec) =>
   (await checkConfiguration(configure(one), searching('bfs', { keepGoing: true }))).properties.map(

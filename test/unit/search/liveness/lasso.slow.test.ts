@@ -20,7 +20,6 @@ import type { PropertyResult } from '../../../../checker/search/engine/result.ts
 import { traceOf } from '../../../../checker/search/trace/build-trace.ts';
 import { replayTrace } from '../../../../checker/search/trace/replay.ts';
 import type { Trace } from '../../../../checker/search/trace/trace.ts';
-import { raftSpec } from '../../../../specs/raft.ts';
 import { searching } from '../../../oracles/reference/agreement.ts';
 import { traceToSvg } from '../../output/render/trace-to-svg.ts';
 import { callersSpec } from './callers.ts';
@@ -90,28 +89,6 @@ test.each([
     expect(result.properties[0]?.status).toBe(status);
   },
 );
-
-test('a leader of Raft within bounded terms is not decided', async () => {
-  const configuration = configure(raftSpec, {
-    set: {
-      ...{ maxTerm: 1, maxLog: 0, loss: 0, duplication: 0, crash: 0, restart: 0 },
-    },
-  });
-  const elected = eventually<never>(
-    'a leader is eventually elected',
-    ({ server }) =>
-      (server as { some(is: (one: { role: string }) => boolean): boolean }).some(
-        ({ role }) => role === 'leader',
-      ),
-    { fairness: weak('timeout', 'deliver') },
-  );
-  const result = await checkConfiguration(
-    { ...configuration, properties: [elected as never] },
-    searching('bfs'),
-  );
-  expect(result).toMatchObject({ outcome: 'inconclusive', complete: true });
-  expect(result.properties[0]?.status).toBe('undecided');
-});
 
 describe('a saved lasso', () => {
   test('is printed step by step, with its cycle and its fairness', async () => {

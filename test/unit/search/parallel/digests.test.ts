@@ -30,7 +30,7 @@ function hashesOf(values: readonly unknown[]): readonly string[] {
 }
 
 test('values have equal hashes exactly if they have equal keys, in whichever order they are met', () => {
-  const values = fc.sample(around(around(atom)), { numRuns: 2000, seed: 1 });
+  const values = fc.sample(around(around(atom)), { numRuns: 2000 });
   const classes = (keys: readonly string[]) => keys.map((key) => keys.indexOf(key));
   expect(classes(hashesOf(values))).toEqual(classes(values.map(canonicalKey)));
   expect(hashesOf(values.toReversed()).toReversed()).toEqual(hashesOf(values));

@@ -45,3 +45,8 @@ test('threads that run out of memory lead to --workers', async () => {
   const report = await checkSpec(configureScopes(wide), options, checkInTurns);
   expect(explainStop(report)).toMatch(/Each of its 3 threads .* lower --workers or raise --memory/);
 });
+
+test('a machine with 256 cores gets no more threads than --workers allows', () => {
+  const counts = [8, 256].map((cores) => defaultThreads({ cores, megabytes: 2 ** 20 }));
+  expect(counts).toEqual([8, 64]);
+});

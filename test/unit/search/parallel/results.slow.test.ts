@@ -18,6 +18,7 @@ import { range } from '../../../../checker/language/collections.ts';
 import { configureScopes } from '../../../../checker/language/spec/configuration.ts';
 import { warningsOf } from '../../../../checker/search/engine/diagnostic.ts';
 import type { CheckResult, SearchLimits } from '../../../../checker/search/engine/result.ts';
+import { runs } from '../../../support/samples.ts';
 import { LATE_MISTAKES } from '../diagnostics/late-mistakes.ts';
 import { checkInTurns } from './simulated-threads.ts';
 
@@ -43,7 +44,7 @@ const essenceOf = (result: CheckResult) => ({
 /** Returns what the searches agree on. */
 async function expectSameAsAlone(of: Spec, limits: SearchLimits = {}) {
   const expected = essenceOf(await alone(of, limits));
-  for (const seed of [1, 2, 3]) {
+  for (const seed of [1, 2, 3].slice(0, runs(3))) {
     const result = await inThreads(of, seed, limits);
     expect(essenceOf(result)).toEqual(expected);
     expect(result.threads?.expansions?.filter(Boolean).length).toBeGreaterThan(1);

@@ -161,9 +161,7 @@ function judged({ moves, abstractMoves, map, fair, kept }: Table): 'holds' | 'vi
   return ways.some(isWrong) ? 'violated' : 'holds';
 }
 
-test('fairness preservation of random refinements agrees with brute force', {
-  timeout: 120_000,
-}, async () => {
+test('fairness preservation of random refinements agrees with brute force', async () => {
   const seen = { holds: 0, violated: 0 };
   await fc.assert(
     fc.asyncProperty(tables, async (table) => {
@@ -175,9 +173,9 @@ test('fairness preservation of random refinements agrees with brute force', {
       expect(properties[1]?.status).toBe(expected);
       seen[expected]++;
     }),
-    { numRuns: runs(120) },
+    { numRuns: runs(400) },
   );
-  for (const count of Object.values(seen)) expect(count).toBeGreaterThan(runs(120) / 10);
+  for (const count of Object.values(seen)) expect(count).toBeGreaterThan(runs(400) / 10);
 });
 
 test('the map may read messages, even if they determine the abstract action of a step', async () => {

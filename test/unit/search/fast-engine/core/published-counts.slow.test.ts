@@ -1,4 +1,4 @@
-import { describe, expect, test } from 'vitest';
+import { expect, test } from 'vitest';
 import { configure } from '../../../../../checker/language/spec/configuration.ts';
 import { checkConfiguration } from '../../../../../checker/search/check.ts';
 import { searching } from '../../../../oracles/reference/agreement.ts';
@@ -39,18 +39,20 @@ const PUBLISHED = [
   },
 ] as const;
 
-describe.each(PUBLISHED)('$spec.name $set has its published counts', (published) => {
-  const { spec, set, states, transitions, depth } = published;
+const search = ({ spec, set }: (typeof PUBLISHED)[number], strategy: 'bfs' | 'dfs') =>
+  checkConfiguration(configure(spec, { set }), searching(strategy, { keepGoing: true }));
 
-  for (const strategy of ['bfs', 'dfs'] as const)
-    test(`by ${strategy}`, { tags: strategy === 'dfs' ? ['full'] : [] }, async () => {
-      const configuration = configure(spec, { set });
-      const result = await checkConfiguration(
-        configuration,
-        searching(strategy, { keepGoing: true }),
-      );
-      expect(result).toMatchObject({ complete: true, states, transitions });
-      if (strategy === 'bfs') expect(result.depth).toBe(depth);
-      else expect(result.depth).toBeGreaterThanOrEqual(depth);
-    });
+test.each(PUBLISHED)('$spec.name $set has its published counts', async (published) => {
+  const { states, transitions, depth } = published;
+  expect(await search(published, 'bfs')).toMatchObject({
+    complete: true,
+    states,
+    transitions,
+    depth,
+  });
+});
+
+test('a depth-first search has the same counts', async () => {
+  const { states, transitions } = PUBLISHED[3];
+  expect(await search(PUBLISHED[3], 'dfs')).toMatchObject({ complete: true, states, transitions });
 });

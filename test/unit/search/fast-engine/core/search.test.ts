@@ -8,6 +8,7 @@ import {
   invariant,
   processes,
   spec,
+  stepInvariant,
   system,
   weak,
 } from '../../../../../checker/index.ts';
@@ -87,4 +88,18 @@ test('a walk keeps its trace if an initial state is repeated', async () => {
   expect(await lengthOfViolation(exceeded, { strategy: 'random', limits: { states: 100 } })).toBe(
     2,
   );
+});
+
+test('the depth counts only transitions to new states, also if another transition decides a property', async () => {
+  const countdown = system({
+    name: 'countdown',
+    define: () => behaviour([{ at: 0 }, { at: 1 }], { down: ({ at }) => at > 0 && { at: at - 1 } }),
+  });
+  const falling = spec(countdown, {
+    about: 'both states are initial ones',
+    properties: [stepInvariant('it never falls', (before, after) => after.at >= before.at)],
+  });
+  const result = await searchSpec(falling, { keepGoing: true });
+  expect(result.properties[0]?.path?.steps).toHaveLength(1);
+  expect(result.depth).toBe(0);
 });

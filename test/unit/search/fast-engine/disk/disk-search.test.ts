@@ -11,7 +11,7 @@ import { leasesSpec } from '../../semantics/leases.ts';
 const home = mkdtempSync(join(tmpdir(), 'holds-disk-'));
 afterAll(() => rmSync(home, { recursive: true }));
 
-// `disk-search.slow.test.ts` has random models and searches that are killed, and `disk-search.nightly.test.ts` has larger models.
+// `disk-search.nightly.test.ts` has larger models, random ones, and searches that are killed.
 test.each([twoPhaseCommitSpec, leasesSpec])(
   'a search on disk that evicts fingerprints gives the same result, even when it is read from its folder: $name',
   async (spec) => {

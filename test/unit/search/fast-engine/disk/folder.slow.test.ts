@@ -31,6 +31,12 @@ const disk = {
 
 const real = { ...fs, setTimeout: timers.setTimeout };
 
+afterAll(() => {
+  const { existsSync, statSync, writeSync, fsyncSync, setTimeout } = real;
+  replaceExports(fs, { existsSync, statSync, writeSync, fsyncSync });
+  replaceExports(timers, { setTimeout });
+});
+
 replaceExports(fs, {
   existsSync: (path: string) => disk.isMounted && real.existsSync(path),
   statSync: (...given: Parameters<typeof fs.statSync>) =>

@@ -3,19 +3,24 @@
 import fs, { mkdtempSync, rmSync } from 'node:fs';
 import { tmpdir } from 'node:os';
 import { join } from 'node:path';
-import { afterAll, expect } from 'vitest';
+import { expect, onTestFinished } from 'vitest';
 import type { Configuration } from '../../../../../checker/language/spec/configuration.ts';
 import { checkConfiguration } from '../../../../../checker/search/check.ts';
 import type { CheckResult, SearchOptions } from '../../../../../checker/search/engine/result.ts';
 import { replaceExports } from '../../../../support/replace-exports.ts';
 
-// These searches write thousands of checkpoints, and the machine does not crash, so nothing needs to wait for the disk.
-replaceExports(fs, { fsyncSync() {} });
+const { fsyncSync } = fs;
 
-const home = mkdtempSync(join(tmpdir(), 'holds-disk-'));
-afterAll(() => rmSync(home, { recursive: true }));
-let folders = 0;
-export const newFolder = (): string => join(home, `${++folders}`);
+/** A folder for the current test. Its searches write thousands of checkpoints, so until it ends, nothing waits for the disk. */
+export function newFolder(): string {
+  const folder = mkdtempSync(join(tmpdir(), 'holds-disk-'));
+  replaceExports(fs, { fsyncSync() {} });
+  onTestFinished(() => {
+    replaceExports(fs, { fsyncSync });
+    rmSync(folder, { recursive: true });
+  });
+  return folder;
+}
 
 /** The result of a search, without the parts that depend on the machine. */
 async function foundBy(configuration: Configuration, options: Partial<SearchOptions>) {

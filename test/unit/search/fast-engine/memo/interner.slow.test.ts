@@ -4,6 +4,7 @@ import { expect, test } from 'vitest';
 import { canonicalKey } from '../../../../../checker/language/values/canonical-key.ts';
 import { value } from '../../../../../checker/language/values/value.ts';
 import { Interner } from '../../../../../checker/search/fast-engine/memo/interner.ts';
+import { runs } from '../../../../support/samples.ts';
 
 /** Few different members, so that many sets are equal or differ by one. */
 const member = fc.oneof(
@@ -24,6 +25,7 @@ test('two collections have one id exactly if they have one canonical key', () =>
         for (const [other, id] of ids.entries())
           expect(id === ids[at]).toBe(canonicalKey(one) === canonicalKey(all[other]));
     }),
+    { numRuns: runs(100) },
   );
 });
 
@@ -51,7 +53,7 @@ const nested = nestedOf(fc.oneof(leaf, nestedOf(leaf)));
 test('nested values have one id exactly if they have one key, and the first keeps its order', () => {
   const interner = new Interner();
   const ids = new globalThis.Map<string, number>();
-  for (const one of fc.sample(nested, { numRuns: 3000, seed: 1 })) {
+  for (const one of fc.sample(nested, { numRuns: 3000 })) {
     const key = canonicalKey(one);
     const id = interner.idOf(one);
     expect(id).toBe(ids.get(key) ?? ids.size);

@@ -3,6 +3,7 @@ import { describe, expect, test } from 'vitest';
 import {
   atMost,
   atMostOverall,
+  type Bound,
   behaviour,
   each,
   eachStep,
@@ -10,6 +11,7 @@ import {
   forEach,
   invariant,
   observe,
+  type Property,
   processes,
   type Rising,
   rising,
@@ -19,6 +21,7 @@ import {
   system,
   vocabulary,
 } from '../../../../../checker/index.ts';
+import type { ProtocolSubject } from '../../../../../checker/language/model/subject.ts';
 import { configure } from '../../../../../checker/language/spec/configuration.ts';
 import { checkConfiguration } from '../../../../../checker/search/check.ts';
 import { searching } from '../../../../oracles/reference/agreement.ts';
@@ -78,137 +81,58 @@ const specOf = (changes: Partial<typeof RELATIVE>, more: object = {}): Spec =>
     ...more,
   });
 
-describe('a model that only compares numbers', () => {
-  test('is accepted', async () => {
-    expect(await errorOf(specOf({}))).toBe('nothing');
-    expect(await errorOf(specOf({}, { faults: { crash: 1, restart: 1, loss: 1 } }))).toBe(
-      'nothing',
-    );
-  });
+const CRASH = { crash: 1, restart: 1 };
+const ABSOLUTE =
+  'depends on the absolute values of the rising numbers of loan, but may use only their differences.';
+
+test('a model that only compares numbers is accepted', async () => {
+  expect(await errorOf(specOf({}, { faults: { ...CRASH, loss: 1 } }))).toBe('nothing');
 });
 
-describe('a protocol is rejected', () => {
-  test('if a handler compares with a constant', async () => {
-    const odd = specOf({
-      on: { lend: (local, { token }) => step(local.set('odd', token === Token.at(2))) },
-    });
-    expect(await errorOf(odd)).toMatchInlineSnapshot(`
-      "holders: handler "lend" of role holder depends on the absolute values of the rising numbers of loan, but may use only their differences.
-        input: holder-2 in {token 0, seen none, odd false} with {kind lend, token 1} from holder-1
-        result: {token 0, seen none, odd false}
-        with every loan 1 higher: holder-2 in {token 1, seen none, odd false} with {kind lend, token 2} from holder-1
-        result: {token 1, seen none, odd true}
-      The second result must equal the first with every loan 1 higher. Look for code that compares a rising number with a constant, or uses the first number in the middle of an execution (use \`none\` to mean "no number yet"). To turn this reduction off, add --set rising=false."
-    `);
+test('a handler that compares with a constant is rejected', async () => {
+  const odd = specOf({
+    on: { lend: (local, { token }) => step(local.set('odd', token === Token.at(2))) },
   });
-
-  test('if an action starts from a constant', async () => {
-    const reset = specOf({ actions: { lend: (local) => step(local.set('token', Token.at(1))) } });
-    expect(await firstLine(reset)).toMatchInlineSnapshot(
-      `"holders: action "lend" of role holder depends on the absolute values of the rising numbers of loan, but may use only their differences."`,
-    );
-  });
-
-  test('if a crash resets a number to the first one', async () => {
-    const forgetful = specOf({ durable: ['odd'] }, { faults: { crash: 1, restart: 1 } });
-    expect(await firstLine(forgetful)).toMatchInlineSnapshot(
-      `"holders: the post-crash state of role holder depends on the absolute values of the rising numbers of loan, but may use only their differences."`,
-    );
-  });
-
-  test('if a recovery resets a number to the first one', async () => {
-    const recover = (local: Local) => step(local.set('token', Token.first));
-    expect(
-      await firstLine(specOf({ recover }, { faults: { crash: 1, restart: 1 } })),
-    ).toMatchInlineSnapshot(
-      `"holders: recover of role holder depends on the absolute values of the rising numbers of loan, but may use only their differences."`,
-    );
-  });
+  expect(await errorOf(odd)).toMatchInlineSnapshot(`
+    "holders: handler "lend" of role holder depends on the absolute values of the rising numbers of loan, but may use only their differences.
+      input: holder-2 in {token 0, seen none, odd false} with {kind lend, token 1} from holder-1
+      result: {token 0, seen none, odd false}
+      with every loan 1 higher: holder-2 in {token 1, seen none, odd false} with {kind lend, token 2} from holder-1
+      result: {token 1, seen none, odd true}
+    The second result must equal the first with every loan 1 higher. Look for code that compares a rising number with a constant, or uses the first number in the middle of an execution (use \`none\` to mean "no number yet"). To turn this reduction off, add --set rising=false."
+  `);
 });
 
-describe('a spec is rejected', () => {
-  test('if a bound on a process counts from the first number', async () => {
-    const bounds = {
-      most: atMost<never, never>(3, 'holder' as never, ({ token }: Local) => token),
-    };
-    expect(await firstLine(specOf({}, { bounds }))).toMatchInlineSnapshot(
-      `"holders: bound "most" depends on the absolute values of the rising numbers of loan, but may use only their differences."`,
-    );
-  });
+type Holders = ProtocolSubject<{ holder: Local }, undefined>;
 
-  test('if a bound on the whole state counts from the first number', async () => {
-    const most = atMostOverall<never>(3, ({ holder }: { holder: Map<unknown, Local> }) =>
-      holder.map(({ token }) => token).reduce(Token.max),
-    );
-    expect(await firstLine(specOf({}, { bounds: { most } }))).toMatchInlineSnapshot(
-      `"holders: bound "most" depends on the absolute values of the rising numbers of loan, but may use only their differences."`,
-    );
-  });
+const withBound = (most: Bound<Holders>) => specOf({}, { bounds: { most } });
+const withProperty = (property: Property<Holders>) => specOf({}, { properties: [property] });
+const isThird = (token: Token) => token === Token.at(2);
 
-  test('if an invariant compares with a constant', async () => {
-    const properties = [
-      invariant(
-        'nobody has the second token',
-        each<never, never>('holder' as never, ({ token }: Local) => token !== Token.at(1)),
-      ),
-    ];
-    expect(await firstLine(specOf({}, { properties }))).toMatchInlineSnapshot(
-      `"holders: property "nobody has the second token" depends on the absolute values of the rising numbers of loan, but may use only their differences."`,
-    );
-  });
-
-  test('if a property of steps compares with a constant', async () => {
-    const properties = [
-      stepInvariant(
-        'nobody gets the third token',
-        eachStep<never, never>(
-          'holder' as never,
-          (_: Local, { token }: Local) => token !== Token.at(2),
-        ),
-      ),
-    ];
-    expect(await firstLine(specOf({}, { properties }))).toMatchInlineSnapshot(
-      `"holders: property "nobody gets the third token" depends on the absolute values of the rising numbers of loan, but may use only their differences."`,
-    );
-  });
-
-  test('if a liveness property compares with a constant', async () => {
-    const properties = [
-      eventually(
-        'someone gets the third token',
-        each<never, never>('holder' as never, ({ token }: Local) => token >= Token.at(2)),
-      ),
-    ];
-    expect(await firstLine(specOf({}, { properties }))).toMatchInlineSnapshot(
-      `"holders: property "someone gets the third token" depends on the absolute values of the rising numbers of loan, but may use only their differences."`,
-    );
-  });
-});
-
-describe('a history is rejected', () => {
-  test('if it compares with a constant', async () => {
-    const model = observe(holders({}), {
+const observing = (note: (token: Token) => Token | undefined, record: (token: Token) => boolean) =>
+  spec(
+    observe(holders({}), {
       initial: false,
-      note: { holder: (_, { token }) => ({ token }) },
-      record: (_, { token }) => token === Token.at(2),
-    });
-    const absolute = spec(model, { about: 'lending', properties: [], rising: { loan: 2 } });
-    expect(await firstLine(absolute)).toMatchInlineSnapshot(
-      `"holders: history record depends on the absolute values of the rising numbers of loan, but may use only their differences."`,
-    );
-  });
+      note: { holder: (_, { token }) => note(token) },
+      record: (_, token: Token) => record(token),
+    }),
+    { about: 'lending', properties: [], rising: { loan: 2 } },
+  );
 
-  test('if its events depend on a constant', async () => {
-    const model = observe(holders({}), {
-      initial: false,
-      note: { holder: (_, { token }) => (token === Token.at(2) ? 'third' : undefined) },
-      record: () => true,
-    });
-    const absolute = spec(model, { about: 'lending', properties: [], rising: { loan: 2 } });
-    expect(await firstLine(absolute)).toMatchInlineSnapshot(
-      `"holders: history note of role holder depends on the absolute values of the rising numbers of loan, but may use only their differences."`,
-    );
-  });
+// biome-ignore format: one case on each line
+test.each<[string, Spec]>([
+  ['action "lend" of role holder', specOf({ actions: { lend: (local) => step(local.set('token', Token.at(1))) } })],
+  ['the post-crash state of role holder', specOf({ durable: ['odd'] }, { faults: CRASH })],
+  ['recover of role holder', specOf({ recover: (local) => step(local.set('token', Token.first)) }, { faults: CRASH })],
+  ['bound "most"', withBound(atMost(3, 'holder', ({ token }) => token))],
+  ['bound "most"', withBound(atMostOverall(3, ({ holder }) => holder.map(({ token }) => token).reduce(Token.max)))],
+  ['property "state"', withProperty(invariant('state', each('holder', ({ token }) => token !== Token.at(1))))],
+  ['property "step"', withProperty(stepInvariant('step', eachStep('holder', (_, { token }) => !isThird(token))))],
+  ['property "goal"', withProperty(eventually('goal', each('holder', ({ token }) => token >= Token.at(2))))],
+  ['history record', observing((token) => token, isThird)],
+  ['history note of role holder', observing((token) => (isThird(token) ? token : undefined), () => true)],
+])('a constant in %s is rejected (%#)', async (place, absolute) => {
+  expect(await firstLine(absolute)).toBe(`holders: ${place} ${ABSOLUTE}`);
 });
 
 describe('a state-machine model', () => {
@@ -251,12 +175,8 @@ describe('a state-machine model', () => {
 
   test('is rejected if an action compares with a constant', async () => {
     const stops = counters((token) => token < Token.at(3) && token.next);
-    expect(await firstLine(stops)).toMatchInlineSnapshot(
-      `"counters: action "rise" depends on the absolute values of the rising numbers of loan, but may use only their differences."`,
-    );
+    expect(await firstLine(stops)).toBe(`counters: action "rise" ${ABSOLUTE}`);
     const jumps = counters((token) => (token === Token.first ? Token.at(2) : token.next));
-    expect(await firstLine(jumps)).toMatchInlineSnapshot(
-      `"counters: action "rise" depends on the absolute values of the rising numbers of loan, but may use only their differences."`,
-    );
+    expect(await firstLine(jumps)).toBe(`counters: action "rise" ${ABSOLUTE}`);
   });
 });

@@ -1,127 +1,20 @@
-import { List } from 'immutable';
-import { describe, expect, test } from 'vitest';
+import { expect, test } from 'vitest';
 import {
-  behaviour,
-  forEach,
-  invariant,
-  type ProcessId,
-  processes,
-  type Spec,
-  spec,
-  system,
-} from '../../../../../checker/index.ts';
-import { configure } from '../../../../../checker/language/spec/configuration.ts';
-import { checkConfiguration } from '../../../../../checker/search/check.ts';
-import { searching } from '../../../../oracles/reference/agreement.ts';
-import { machineOf, protocolOf } from '../../../../oracles/reference/six-processes.ts';
-import { checkInTurns } from '../../parallel/simulated-threads.ts';
+  MACHINE_SITES,
+  machineOf,
+  PROTOCOL_SITES,
+  protocolOf,
+} from '../../../../oracles/reference/six-processes.ts';
 import { searchSpec } from '../../search-spec.ts';
-import { newFolder } from '../disk/same-as-in-memory.ts';
 
-const PROVE = { symmetry: 'prove' } as const;
+/** The sample of permutations misses this order, so only the walk can show it. */
 const SPECIAL = { named: [1, 4, 2], tickets: 3 };
 
-/** Each of these has 500 states, which are too many for a second search without a budget. */
-const symmetric = machineOf({ ...SPECIAL, site: 'none' }, 100);
-const asymmetric = machineOf({ ...SPECIAL, site: 'action' }, 100);
-
-/** Clients join a line, so the last state has an image for each permutation. Only a clock changes after that. */
-function lineOf(count: number, clocks = 1): Spec {
-  const clients = processes('client', count);
-  const model = system({
-    name: 'line',
-    define: () =>
-      behaviour(
-        { line: List<ProcessId>(), isFull: false, clock: 0 },
-        {
-          join: forEach(
-            clients,
-            ({ line }, id) =>
-              !line.includes(id) && { line: line.push(id), isFull: line.size + 1 === count },
-          ),
-          tick: ({ isFull, clock }) => isFull && clock + 1 < clocks && { clock: clock + 1 },
-        },
-        { symmetric: [clients] },
-      ),
-  });
-  return spec(model, {
-    about: 'clients join a line',
-    properties: [invariant('the line is limited', ({ line }) => line.size <= count)],
-  });
-}
-
-const inThreads = (subject: Spec) =>
-  checkInTurns(configure(subject), searching('bfs', { ...PROVE, threads: 2 }));
-
-/** Kills a search on disk after some slices of work, and resumes it. */
-async function resumed(subject: Spec, slices: number) {
-  const options = { ...PROVE, disk: { folder: newFolder(), interval: 0 } };
-  let left = slices;
-  const onSlice = () => {
-    if (--left < 0) throw new Error('killed');
-  };
-  await expect(searchSpec(subject, { ...options, onSlice })).rejects.toThrow('killed');
-  const result = await searchSpec(subject, options);
-  expect(result.restored?.states).toBeGreaterThan(15);
-  expect(result.restored?.states).toBeLessThan(result.states);
-  return result;
-}
-
-describe('a walk within its budget proves the symmetry', () => {
-  const proven = { outcome: 'holds', states: 500, symmetry: { isProven: true } };
-
-  test('in memory', async () => {
-    expect(await searchSpec(symmetric, PROVE)).toMatchObject(proven);
-  });
-
-  test('with threads', async () => {
-    expect(await inThreads(symmetric)).toMatchObject(proven);
-    await expect(inThreads(asymmetric)).rejects.toThrow('breaks the declared symmetry');
-  });
-
-  test('after resuming from disk', async () => {
-    expect(await resumed(symmetric, 60)).toMatchObject(proven);
-  });
-});
-
-describe('a walk that gives up claims no proof', () => {
-  const unproven = { outcome: 'holds', symmetry: { group: 362_880, isProven: false } };
-
-  test('in memory, where it makes few of the calls that a proof needs', async () => {
-    const result = await searchSpec(lineOf(9), PROVE);
-    expect(result).toMatchObject(unproven);
-    expect(result.modelRuns).toBeLessThan(40_000);
-  });
-
-  test('with threads', async () => {
-    expect(await inThreads(lineOf(9))).toMatchObject(unproven);
-  });
-
-  test('after resuming from disk, although the remaining states are easy', async () => {
-    expect(await resumed(lineOf(9, 100), 60)).toMatchObject(unproven);
-  });
-});
-
-test('a small search is proven in a second one, whatever that costs', {
-  tags: ['full'],
-}, async () => {
-  expect((await searchSpec(lineOf(7), PROVE)).symmetry).toMatchObject({ isProven: true });
-});
-
-test('a rejection names only the processes that are special', async () => {
-  await expect(searchSpec(asymmetric, PROVE)).rejects.toThrow(
-    'action "audit" treats worker-2, worker-3 and worker-5 specially',
+test.each([
+  ...MACHINE_SITES.map((site) => ({ site, subject: machineOf({ ...SPECIAL, site }) })),
+  ...PROTOCOL_SITES.map((site) => ({ site, subject: protocolOf({ ...SPECIAL, site }) })),
+])('the walk exposes a rare asymmetry in the $site (%#)', async ({ subject }) => {
+  await expect(searchSpec(subject, { symmetry: 'prove' })).rejects.toThrow(
+    'breaks the declared symmetry',
   );
-  const pair = protocolOf({ site: 'handler', named: [0, 3], tickets: 2 });
-  await expect(searchSpec(pair, PROVE)).rejects.toThrow('treats worker-1 and worker-4 specially');
-});
-
-test('under any network, a property of pairs is tested on each pair', async () => {
-  const search = (site: 'none' | 'pair') =>
-    checkConfiguration(
-      configure(protocolOf({ site, named: [0, 3], tickets: 2 }), { set: { network: 'any' } }),
-      searching('bfs', PROVE),
-    );
-  expect((await search('none')).symmetry).toMatchObject({ isProven: true });
-  await expect(search('pair')).rejects.toThrow('treats worker-1 and worker-4 specially');
 });

@@ -1,8 +1,5 @@
-import { mkdtempSync, rmSync } from 'node:fs';
-import { tmpdir } from 'node:os';
-import { join } from 'node:path';
 import fc from 'fast-check';
-import { afterAll, expect, test } from 'vitest';
+import { expect, test } from 'vitest';
 import { configure } from '../../../../../checker/language/spec/configuration.ts';
 import type { Spec } from '../../../../../checker/language/spec/spec.ts';
 import { checkConfiguration } from '../../../../../checker/search/check.ts';
@@ -18,10 +15,6 @@ import {
 import { runs } from '../../../../support/samples.ts';
 
 const MAX_STATES = 300;
-const LONG = { timeout: 300_000 };
-
-const home = mkdtempSync(join(tmpdir(), 'holds-split-'));
-afterAll(() => rmSync(home, { recursive: true }));
 
 /** `plain` splits every collection from the start, and `fast` never does. */
 const runSearch = (spec: Spec, options: Partial<SearchOptions>) =>
@@ -37,7 +30,7 @@ const verdictsOf = ({ properties }: CheckResult) =>
     kind === 'eventually' || path?.steps.length,
   ]);
 
-test('split collections give the results of the reference engine', LONG, () =>
+test('split collections give the results of the reference engine', () =>
   fc.assert(
     fc.asyncProperty(collectionTables, async (table) => {
       const configuration = configure(collectionSpecOf(table));
@@ -46,10 +39,9 @@ test('split collections give the results of the reference engine', LONG, () =>
       await expectAgreement(configuration, findings, { engine: 'plain' });
     }),
     { numRuns: runs(30) },
-  ),
-);
+  ));
 
-test('splitting changes neither liveness nor the recorded results of rules', LONG, () =>
+test('splitting changes neither liveness nor the recorded results of rules', () =>
   fc.assert(
     fc.asyncProperty(collectionTables, async (table) => {
       const spec = collectionSpecOf(table, true);
@@ -64,10 +56,9 @@ test('splitting changes neither liveness nor the recorded results of rules', LON
       expect(returned(split)).toEqual(returned(whole));
     }),
     { numRuns: runs(30) },
-  ),
-);
+  ));
 
-test('with symmetry, split collections give exactly one state of each orbit', LONG, () =>
+test('with symmetry, split collections give exactly one state of each orbit', () =>
   fc.assert(
     fc.asyncProperty(symmetricCollectionTables, async (table) => {
       const spec = symmetricCollectionSpecOf(table);
@@ -79,29 +70,4 @@ test('with symmetry, split collections give exactly one state of each orbit', LO
       expect(verdictsOf(split)).toEqual(verdictsOf(whole));
     }),
     { numRuns: runs(10) },
-  ),
-);
-
-test('a search on disk with split collections resumes from any checkpoint', LONG, () => {
-  let folders = 0;
-  const specs = fc.oneof(
-    collectionTables.map((table) => collectionSpecOf(table)),
-    symmetricCollectionTables.map(symmetricCollectionSpecOf),
-  );
-  return fc.assert(
-    fc.asyncProperty(specs, fc.nat(30), async (spec, turns) => {
-      const options = { engine: 'plain', symmetry: true } as const;
-      const { complete, states, transitions, properties } = await runSearch(spec, options);
-      fc.pre(complete);
-      const disk = { folder: join(home, String(folders++)), interval: 0, maxFingerprints: 20 };
-      let left = turns;
-      const onSlice = () => {
-        if (left-- === 0) throw new Error('killed');
-      };
-      await runSearch(spec, { ...options, disk, onSlice }).catch(() => undefined);
-      const resumed = await runSearch(spec, { ...options, disk });
-      expect(resumed).toMatchObject({ states, transitions, properties });
-    }),
-    { numRuns: runs(10) },
-  );
-});
+  ));

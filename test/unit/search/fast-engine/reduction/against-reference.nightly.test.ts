@@ -61,13 +61,7 @@ test('a search of random symmetric systems finds one state for each orbit', () =
 test('a search of Raft finds one state for each orbit', () =>
   expectOrbits(configure(raftSpec, { set: { maxTerm: 1, maxLog: 1, inFlight: 1, crash: 0 } })));
 
-const LEASES = 'leases of three clients have as many states as orbits, with %o';
-const expectOrbitsOfLeases = (faults: Settings) =>
-  expectOrbits(configure(leasesSpec, { set: { clients: 3, inFlight: 1, ...faults } }));
-
-test.each<Settings>([{ partition: 1 }])(LEASES, expectOrbitsOfLeases);
-test.each<Settings>([{ jump: 1, pause: 1 }, { byzantine: 1 }])(
-  LEASES,
-  { tags: ['full'] },
-  expectOrbitsOfLeases,
+test.each<Settings>([{ partition: 1 }, { jump: 1, pause: 1 }, { byzantine: 1 }])(
+  'leases of three clients have as many states as orbits, with %o',
+  (faults) => expectOrbits(configure(leasesSpec, { set: { clients: 3, inFlight: 1, ...faults } })),
 );

@@ -23,9 +23,7 @@ test('the search names the work that adds no states', () => {
   );
 });
 
-test('a bug is found by sampling if the model has very many local states', {
-  tags: ['full'],
-}, () => {
+test('a bug is found by sampling if the model has very many local states', () => {
   const { activities, isViolated } = run(configure(simplex, { variant: 'bug' }));
   expect(isViolated).toBe(true);
   expect([...activities].at(-1)).toBe('sampling executions');

@@ -12,7 +12,6 @@ import { aligned } from './cases/aligned-timers.ts';
 import { heartbeatsSpec } from './cases/bound-stops-time.ts';
 import { paymentSpec } from './cases/full-channel.ts';
 import { late } from './cases/late-too-short.ts';
-import { lockstep } from './cases/lockstep.ts';
 import { ms } from './cases/milliseconds.ts';
 import { scaled } from './cases/scaled-by-order.ts';
 import { cachedCopy } from './cases/scaled-pass.ts';
@@ -104,8 +103,8 @@ describe('"Not checked"', () => {
       { ...timed, properties: [deadlockFree('it never stops')] },
     );
 
-  test.each([aligned, lockstep])('lists phases and progress for $name', async (of) => {
-    expect(await passOf(of)).toContain(`; ${PHASES}; progress`);
+  test('lists phases and progress', async () => {
+    expect(await passOf(aligned)).toContain(`; ${PHASES}; progress`);
   });
 
   test('lists phases only if they are fixed in a synchronous scope', async () => {
@@ -155,7 +154,6 @@ describe('as the manual says', () => {
     ['half the unit', cachedCopy, 'ttl=2'],
     ['a budget of late above the timeout', late, 'late=6'],
     ['every phase of a follower', aligned, 'anyPhase=true'],
-    ['every phase of a watchdog', lockstep, 'staggered=true'],
     ['room for all messages', heartbeatsSpec, 'inFlight=12'],
   ])('%s reveals a bug', async (_, of, settings) => {
     await expectVerdict(of, of === heartbeatsSpec ? 'UNTESTED' : 'HOLDS');

@@ -331,9 +331,7 @@ test('a loop may take the messages of one inbox past the number 9', async () => 
   expect(folded).toBeUndefined();
 });
 
-test('a clock and a term are folded together, in a mutable role with a history and formulas', {
-  tags: ['full'],
-}, async () => {
+test('a clock and a term are folded together, in a mutable role with a history and formulas', async () => {
   const Time = rising('time');
   const timed = vocabulary<never, 'holder', 'renew', Rising<'time'>>();
   const holder = timed.mutableRole({

@@ -3,14 +3,12 @@ import { expect, test } from 'vitest';
 import type { Spec } from '../../../../../checker/index.ts';
 import { configure } from '../../../../../checker/language/spec/configuration.ts';
 import { checkConfiguration } from '../../../../../checker/search/check.ts';
+import { refinement } from '../../../../oracles/fuzz/families/refinement.ts';
+import { createRandomSource } from '../../../../oracles/fuzz/random-source.ts';
 import { searching } from '../../../../oracles/reference/agreement.ts';
 import { explore } from '../../../../oracles/reference/explorer.ts';
 import { protocolTables } from '../../../../oracles/reference/protocol-tables.ts';
 import { protocolSpecOf } from '../../../../oracles/reference/random-protocols.ts';
-import {
-  refiningProtocols,
-  refiningSystems,
-} from '../../../../oracles/reference/random-refinements.ts';
 import { systemSpecOf, systemTables } from '../../../../oracles/reference/random-systems.ts';
 import { symmetricSpecOf } from '../../../../oracles/reference/symmetric-protocols.ts';
 import {
@@ -27,7 +25,7 @@ const MAX_STATES = 100;
 test.each<[string, fc.Arbitrary<Spec>, number]>([
   ['protocols', protocolTables.map(protocolSpecOf), runs(3)],
   ['state-machine models', systemTables.map(systemSpecOf), runs(16)],
-  ['refinements', fc.oneof(refiningProtocols, refiningSystems), runs(4)],
+  ['refinements', fc.noBias(fc.nat()).map((seed) => refinement(createRandomSource(seed))), runs(4)],
   ['symmetric protocols', symmetricTables.map(symmetricSpecOf), runs(3)],
   ['symmetric state-machine models', symmetricSystemTables.map(symmetricSystemOf), runs(6)],
 ])(

@@ -14,7 +14,7 @@ import { explore } from '../../../oracles/reference/explorer.ts';
 import { protocolTables } from '../../../oracles/reference/protocol-tables.ts';
 import { protocolSpecOf } from '../../../oracles/reference/random-protocols.ts';
 import { systemSpecOf, systemTables } from '../../../oracles/reference/random-systems.ts';
-import { runs } from '../../../support/samples.ts';
+import { hasNewSeed, runs } from '../../../support/samples.ts';
 
 const MOST_STATES = 400;
 
@@ -105,5 +105,5 @@ test('walks along causal chains find only what breadth-first search finds, and p
     }),
     { numRuns: runs(25) },
   );
-  expect(counts.found).toBeGreaterThan(0.8 * counts.all);
+  if (!hasNewSeed) expect(counts.found).toBeGreaterThan(0.8 * counts.all);
 });

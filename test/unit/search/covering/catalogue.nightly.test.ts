@@ -8,7 +8,6 @@ import { lockServerSpec } from '../../../../specs/lock-server.ts';
 import { paxosSpec } from '../../../../specs/paxos.ts';
 import { pbftSpec } from '../../../../specs/pbft.ts';
 import { raftSpec } from '../../../../specs/raft.ts';
-import { raftSnapshotsSpec } from '../../../../specs/raft-snapshots.ts';
 import { searching } from '../../../oracles/reference/agreement.ts';
 import { emptyAppend } from './raft-without-history.ts';
 
@@ -34,21 +33,14 @@ test.each([
   expect(result.properties.filter(({ status }) => status === 'violated')).toEqual([]);
 });
 
-for (const { spec, cells, tags, ...selection } of [
-  { spec: raftSpec, set, cells: 18, tags: [] },
-  // Its cells admit a leader that counts an entry which the follower lacks, so the backward search must refute that.
-  { spec: raftSnapshotsSpec, scope: 'any network', cells: 15, tags: ['full'] },
-])
-  test(`the pair proof decides '${spec.name}' in ${cells} cells`, { tags }, async () => {
-    const unlimited = searching('bfs', { symmetry: true });
-    const result = await checkConfiguration(configure(spec, selection), unlimited);
-    expect(result).toMatchObject({ complete: true, cells });
-    expect(result.properties.filter(({ status }) => status === 'violated')).toEqual([]);
-  });
+test('the pair proof decides Raft in 18 cells', async () => {
+  const unlimited = searching('bfs', { symmetry: true });
+  const result = await checkConfiguration(configure(raftSpec, { set }), unlimited);
+  expect(result).toMatchObject({ complete: true, cells: 18 });
+  expect(result.properties.filter(({ status }) => status === 'violated')).toEqual([]);
+});
 
-test('without a history, the proof gives up on Raft, having added less than a fifth to the calls of the model', {
-  tags: ['full'],
-}, async () => {
+test('without a history, the proof gives up on Raft, having added less than a fifth to the calls of the model', async () => {
   const callsWith = async (cellSize: number) => {
     setCellSize(cellSize);
     const result = await checkConfiguration(
@@ -64,9 +56,7 @@ test('without a history, the proof gives up on Raft, having added less than a fi
   expect(withProof).toBeLessThan(1.2 * without);
 });
 
-test('the counterexample of a vote that is not durable is as short as in the ordinary scope', {
-  tags: ['full'],
-}, async () => {
+test('the counterexample of a vote that is not durable is as short as in the ordinary scope', async () => {
   const { properties } = await checkConfiguration(
     configure(raftSpec, { set, variant: 'vote-not-durable' }),
     options,
@@ -77,9 +67,7 @@ test('the counterexample of a vote that is not durable is as short as in the ord
   expect(properties[0]?.path?.steps).toHaveLength(saved.default.steps.length);
 });
 
-test('a counterexample lets no third replica time out for a part that one of two others can play', {
-  tags: ['full'],
-}, async () => {
+test('a counterexample lets no third replica time out for a part that one of two others can play', async () => {
   const { properties } = await checkConfiguration(
     configure(pbftSpec, { variant: 'view-change-of-2f' }),
     options,

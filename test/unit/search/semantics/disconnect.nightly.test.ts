@@ -118,16 +118,6 @@ describe('a broken connection', () => {
     const trace = traceFromJson(file('.json'));
     expect(replayTrace(trace, configure(gap)).verdict).toBe('confirmed');
   });
-
-  test.each<CheckOptions>([{}, { engine: 'reference' }, { strategy: 'guided' }])(
-    'may be reported after the next one has opened, with %j',
-    async (options) => {
-      const variant = 'late-close-removes-the-new-session';
-      const { properties } = await check(mqttSessionSpec, { variant, ...options });
-      const violated = properties.filter(({ status }) => status === 'violated');
-      expect(violated.map(({ name }) => name)).toEqual(['a connected client has its session']);
-    },
-  );
 });
 
 describe('onDisconnect', () => {

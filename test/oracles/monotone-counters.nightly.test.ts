@@ -8,25 +8,47 @@ import { traceOf } from '../../checker/search/trace/build-trace.ts';
 import { replayTrace } from '../../checker/search/trace/replay.ts';
 import { ALL_INPUTS } from '../support/samples.ts';
 import { expectAgreement, searching } from './reference/agreement.ts';
-import { exploreShifted } from './reference/explorer.ts';
+import { explore, exploreShifted } from './reference/explorer.ts';
 import { statusesOf } from './reference/liveness.ts';
-import { type RisingTable, risingSpecOf, risingTables } from './reference/rising-protocols.ts';
+import {
+  clockTables,
+  type RisingTable,
+  risingSpecOf,
+  risingTables,
+} from './reference/rising-protocols.ts';
 
 const MOST_STATES = 300;
 
-test('random protocols have one state for each class of shifted states', () =>
+test.each([
+  ['rising numbers', risingTables, 60],
+  ['clocks', clockTables, 13],
+])(
+  'random protocols with %s have one state for each class of shifted states',
+  (_, tables, numRuns) =>
+    fc.assert(
+      fc.asyncProperty(tables, async (table) => {
+        const configuration = configure(risingSpecOf(table));
+        const findings = exploreShifted(configuration, MOST_STATES);
+        fc.pre(findings !== undefined);
+        await expectAgreement(configuration, findings);
+        if (table.symmetric) {
+          const orbits = exploreShifted(configuration, MOST_STATES, true);
+          await expectAgreement(configuration, orbits ?? findings, { symmetry: true });
+        }
+      }),
+      { numRuns, ...ALL_INPUTS },
+    ),
+);
+
+test('random protocols with clocks have the states of the reference engine', () =>
   fc.assert(
-    fc.asyncProperty(risingTables, async (table) => {
-      const configuration = configure(risingSpecOf(table));
-      const findings = exploreShifted(configuration, MOST_STATES);
+    fc.asyncProperty(clockTables, async (table) => {
+      const configuration = configure(risingSpecOf(table), { set: { rising: false } });
+      const findings = explore(configuration, MOST_STATES);
       fc.pre(findings !== undefined);
       await expectAgreement(configuration, findings);
-      if (table.symmetric) {
-        const orbits = exploreShifted(configuration, MOST_STATES, true);
-        await expectAgreement(configuration, orbits ?? findings, { symmetry: true });
-      }
     }),
-    { numRuns: 60, ...ALL_INPUTS },
+    { numRuns: 13, ...ALL_INPUTS },
   ));
 
 test('properties have the same results with and without normalisation', () =>

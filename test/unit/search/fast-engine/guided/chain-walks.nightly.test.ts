@@ -55,7 +55,7 @@ const replicas = protocol({
   roles: () => ({ node: { count: 6, role: replica } }),
 });
 
-test('a partition cuts off one replica while the others keep up', { tags: ['full'] }, async () => {
+test('a partition cuts off one replica while the others keep up', async () => {
   const partitioned = spec(replicas, {
     about: 'one replica can miss the writes of all others',
     properties: [
@@ -69,9 +69,7 @@ test('a partition cuts off one replica while the others keep up', { tags: ['full
   expect(await outcomeOfWalks(partitioned)).toBe('violated');
 });
 
-test('a walk delivers its delayed messages at the end, so that it can stop fairly', {
-  tags: ['full'],
-}, async () => {
+test('a walk delivers its delayed messages at the end, so that it can stop fairly', async () => {
   const lagging = spec(replicas, {
     about: 'nothing forces the replicas to keep writing',
     properties: [
