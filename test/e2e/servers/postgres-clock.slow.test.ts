@@ -281,7 +281,11 @@ test.each([
   ['the statement select timeofday ( )', '', 'SELECT timeofday()'],
   ['the statement select age ( at ) from events', '', 'SELECT age(at) FROM events'],
   ['the statement select ? : : date', '', `SELECT 'today'::date`],
-  ['a write to events', '', `INSERT INTO events VALUES (1, 'now()'::text::timestamptz)`],
+  [
+    'a write to events',
+    '',
+    `INSERT INTO events SELECT * FROM json_populate_record(NULL::events, '{"at": "now"}')`,
+  ],
 ])('an execution is left out after %s', async (subject, schema, statement) => {
   const before = await seeded(`${EVENTS}; ${schema}`);
   const value = await connect();

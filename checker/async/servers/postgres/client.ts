@@ -10,6 +10,7 @@ import {
   findServerError,
   firstMessage,
   firstValue,
+  message,
   type PostgresMessage,
   queryMessage,
   startupMessage,
@@ -47,6 +48,18 @@ export class StatementError extends ModelError {
   }
 }
 
+/** PgBouncer gives this code to all of its own errors, and rejects the settings with which Holds connects. */
+const PROTOCOL_VIOLATION = '08P01';
+
+function loginError(label: string, reply: readonly PostgresMessage[]): ModelError {
+  const { code, text } = findServerError(reply) ?? {};
+  const remedy =
+    code === PROTOCOL_VIOLATION
+      ? 'Holds cannot work through a connection pooler such as PgBouncer, so connect directly to PostgreSQL, both in world and in your client.'
+      : 'Check the user, the password and the database in the URL, and that the server accepts connections without TLS.';
+  return new ModelError(`${label}: the server rejected the connection: ${text}. ${remedy}`);
+}
+
 /** Groups messages into replies. A reply ends where the server waits for the client, or gives up during the login. */
 function replyDecoder(): (bytes: Buffer) => readonly (readonly PostgresMessage[])[] {
   const reader = new FrameReader(firstMessage);
@@ -69,9 +82,11 @@ function replyDecoder(): (bytes: Buffer) => readonly (readonly PostgresMessage[]
   };
 }
 
-/** It supports only simple queries. */
+/** It runs only simple queries. */
 export class PostgresClient {
   readonly control: ControlSocket<readonly PostgresMessage[]>;
+  /** The server's major version, once `requireSuitableServer` has asked for it. */
+  version = 0;
   readonly #endpoint: Endpoint;
 
   constructor(endpoint: Endpoint) {
@@ -94,10 +109,7 @@ export class PostgresClient {
       const reply = (await this.control.exchange(request)).flat();
       const last = reply.at(-1);
       if (last?.type === 'Z') return this.control.establish();
-      if (last?.type !== 'R')
-        throw new ModelError(
-          `${label}: the server rejected the connection: ${findServerError(reply)?.text}. Check the user, the password and the database in the URL, and that the server accepts connections without TLS.`,
-        );
+      if (last?.type !== 'R') throw loginError(label, reply);
       if (password === undefined || !SUPPORTED_METHODS.includes(last.body.readInt32BE(0)))
         throw new ModelError(
           `${label}: the server asks for credentials that Holds does not have. Use password authentication, and put the password in the URL or in PGPASSWORD.`,
@@ -112,6 +124,23 @@ export class PostgresClient {
     const error = findServerError(replies.flat());
     if (error === undefined) return firstValue(replies.at(-1) ?? []);
     throw new StatementError(this.#endpoint, error.text);
+  }
+
+  /**
+   * Lets the server parse a statement without running it. That fails for several statements, a temporary table, or one that a task has locked.
+   * @param query runs while the statement still has the locks on its tables
+   */
+  async describe(statement: string, query = '') {
+    const request = bytesOf([
+      queryMessage("BEGIN; SET LOCAL lock_timeout = '10ms'"),
+      message('P', `\0${statement}\0\0\0`),
+      message('D', 'S\0'),
+      message('S'),
+      queryMessage(query),
+      queryMessage('ROLLBACK'),
+    ]);
+    const [, description = [], result = []] = await this.control.exchange(request, 4);
+    return { description, result: firstValue(result) };
   }
 
   /** Runs a query that returns one JSON value, whose type the caller vouches for. */

@@ -71,6 +71,6 @@ export function compoundRequestWarning(
     seen: `"${truncateLine(text, 110)}" ${isRoutine ? 'may run' : 'runs'} several statements, but was explored as one step.`,
     why: 'On a real server, other sessions can act between those statements.',
     remedy:
-      'Send each statement as a request of its own. If a lock keeps other sessions out meanwhile, accept this warning.',
+      'Send each statement as a request of its own, or declare a function that only reads as STABLE. If a lock keeps other sessions out meanwhile, or they can do no harm, accept this warning.',
   };
 }

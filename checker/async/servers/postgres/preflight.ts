@@ -29,6 +29,7 @@ export function requireTestName({ label }: Endpoint, database: string): void {
 export async function requireSuitableServer(client: PostgresClient, endpoint: Endpoint) {
   requireTestName(endpoint, (await client.run('SELECT current_database()')) ?? '');
   const version = Math.floor(Number(await client.run('SHOW server_version_num')) / 10_000);
+  client.version = version;
   if (version < OLDEST_VERSION)
     throw new ModelError(
       `${endpoint.label}: the server has version ${version}. Use PostgreSQL ${OLDEST_VERSION} or later.`,

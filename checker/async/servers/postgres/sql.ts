@@ -5,6 +5,7 @@
 
 import { getOrCreate } from '../../../language/collections.ts';
 import type { WireRequest } from '../wire.ts';
+import { tokensOf } from './tokens.ts';
 
 export interface Sql {
   /** On one line, without comments, quotes around names, or passwords. */
@@ -28,17 +29,6 @@ export interface Sql {
   readonly mayChangeSession: boolean;
 }
 
-export const TOKEN = new RegExp(
-  [
-    /(?<space>(?:\s|--.*|\/\*[\s\S]*?\*\/)+)/,
-    /(?<constant>[eE]'(?:[^'\\]|\\[\s\S]|'')*'|'[^']*(?:''[^']*)*'|(?<tag>\$(?:[a-zA-Z_]\w*)?\$)[\s\S]*?\k<tag>|\$?\d+(?:\.\d+)?)/,
-    /"[^"]*"|[\p{L}_][\p{L}\w$]*|[\s\S]/u,
-  ]
-    .map(({ source }) => source)
-    .join('|'),
-  'gu',
-);
-
 /** Clients send these when they connect, or depending on their caches. */
 const HOUSEKEEPING =
   /^(select version \( \)$|show (?!\w+_timeout)|deallocate |select .* from pg_catalog \. pg_type )/;
@@ -57,15 +47,13 @@ const SESSION =
 function tokenize(sql: string): { readonly text: string; readonly statements: readonly string[] } {
   let text = '';
   const tokens: string[] = [];
-  for (const { 0: token, groups } of sql.matchAll(TOKEN)) {
-    if (groups?.['space'] !== undefined) text += ' ';
-    else if (groups?.['constant'] !== undefined) {
-      text += tokens.at(-1) === 'password' ? "'…'" : token.replace(/\s+/g, ' ');
-      tokens.push('?');
-    } else {
-      text += token.replace(/^"|"$/g, '');
-      tokens.push(tokens.at(-1) === 'savepoint' ? '?' : token.toLowerCase());
-    }
+  let previousEnd = 0;
+  for (const { text: token, word, start, end } of tokensOf(sql)) {
+    if (start > previousEnd) text += ' ';
+    previousEnd = end;
+    if (word !== '?') text += token.replace(/^"|"$/g, '');
+    else text += tokens.at(-1) === 'password' ? "'…'" : token.replace(/\s+/g, ' ');
+    tokens.push(tokens.at(-1) === 'savepoint' ? '?' : word);
   }
   const statements = tokens.join(' ').split(/ ?; ?/);
   return { text: text.trim(), statements: statements.filter((statement) => statement !== '') };
