@@ -39,14 +39,18 @@ export function setPiecesAside(): () => void {
   };
 }
 
-/** The occurrences of some strings, in order. Those that overlap are joined. */
-export function spansOf(text: string, strings: SecretStrings): readonly SecretSpan[] {
+/** The occurrences of some strings, in order. Those that overlap, once `extend` has been applied to them, are joined. */
+export function spansOf(
+  text: string,
+  strings: SecretStrings,
+  extend: (text: string, span: SecretSpan) => SecretSpan = (_, span) => span,
+): readonly SecretSpan[] {
   const found: SecretSpan[] = [];
   for (const [string, name] of strings)
     for (let start = text.indexOf(string); start >= 0; start = text.indexOf(string, start + 1))
       found.push({ start, end: start + string.length, name });
   const joined: SecretSpan[] = [];
-  for (const span of found.sort((a, b) => a.start - b.start)) {
+  for (const span of found.sort((a, b) => a.start - b.start).map((one) => extend(text, one))) {
     const last = joined.at(-1);
     if (last === undefined || span.start >= last.end) joined.push(span);
     else if (span.end > last.end) joined[joined.length - 1] = { ...last, end: span.end };

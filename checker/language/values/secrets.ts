@@ -6,6 +6,7 @@
 import { range } from '../collections.ts';
 import { ignoringErrors } from '../errors.ts';
 import { isObjectLiteral } from './malformed-values.ts';
+import { base64SpellingsOf, wholeBase64 } from './secret-base64.ts';
 import {
   hasPieces,
   type SecretSpan,
@@ -25,6 +26,12 @@ const MIN_PREFIX_LENGTH = 6;
 const IN_URL = /(?<=:\/\/[^\s:/]*:)(?!\d+[/…])(?:(?:(?!"[,:\]}])\S)*(?=@)|[^\s/]*…)/g;
 const IN_SETTING = /(?<=password=)(?![$?])(?:'[^']*'|(?:(?!\\+")[^\s&'"])+)/gi;
 
+/** The passwords in the value of a variable, which may list several URLs: before a host, or in a query. */
+const IN_VARIABLE = /(?<=:\/\/[^\s:/]*:)[^/?#]+(?=@)|(?<=[?&]password=)[^\s&#]+/gi;
+
+/** Such a password may be ordinary text, and even a word that the code of Holds looks for in a trace. */
+const EVERYDAY_PASSWORD = /^(.{0,5}|[a-z]{0,7})$/;
+
 /** The password of a URL within one string literal, so that the code around it keeps its meaning. */
 const IN_SOURCE = /(?<=:\/\/[\w.%~-]*:)(?:(?!\$\{)[^\s'"`\\/])+(?=@)/g;
 
@@ -35,8 +42,14 @@ const JSON_ERROR =
 /** The latest value of each environment variable that the program has read. */
 const variables = new Map<string, string | undefined>();
 
+/** The password in each variable whose value is a URL, by the name that stands for it: `CACHE_URL.password`. */
+const urlPasswords = new Map<string, string>();
+
 /** The name of the variable for each spelling of a value that must be hidden, with the longest first. */
 let spellings = new Map<string, string>();
+
+/** The name of the variable for each spelling in Base64. */
+const encodedSpellings = new Map<string, string>();
 
 /** Names by which Holds finds things again, such as those of specs. They are in file names too, so no part of them can be hidden. */
 const publicNames = new Set<string>();
@@ -47,6 +60,9 @@ const passwords = new Map<string, RegExp>();
 const escapeString = (text: string): string => JSON.stringify(text).slice(1, -1);
 const escapePattern = (text: string): string => text.replace(/[^\w\s]/g, '\\$&');
 const isLong = (value = ''): boolean => value.length >= MIN_SECRET_LENGTH;
+const isRecognisable = (text: string): boolean => text.length >= MIN_PREFIX_LENGTH;
+const valueNamed = (name: string): string | undefined =>
+  variables.get(name) ?? urlPasswords.get(name);
 const longestFirst = (a: string, b: string): number => b.length - a.length;
 
 const bytesOf = (text: string): readonly number[] => [...new TextEncoder().encode(text)];
@@ -69,9 +85,9 @@ const urlEncodingsOf = (text: string): readonly string[] => [
 ];
 
 /** A value may be put into a URL, or into JSON, which may be within JSON. Holds then shows it on one line. */
-const spellingsOf = (value: string): readonly string[] =>
+const spellingsOf = (value: string, isHidden: (text: string) => boolean): readonly string[] =>
   [...new Set([value, value.trim()])]
-    .filter(isLong)
+    .filter(isHidden)
     .flatMap((text) => [
       text,
       escapeString(text),
@@ -80,50 +96,84 @@ const spellingsOf = (value: string): readonly string[] =>
     ])
     .flatMap((text) => [text, latin1Of(text), text.replaceAll(/\p{C}/gu, '·')])
     .flatMap((text) => [text, text.replaceAll(/\s+/g, ' ')])
-    .filter(isLong);
+    .filter(isHidden);
+
+const inBase64 = (texts: readonly string[]): readonly string[] =>
+  texts.flatMap((text) => base64SpellingsOf(latin1Of(text)));
 
 const runsOf = (text: string): readonly string[] =>
   range(0, text.length - MIN_PREFIX_LENGTH + 1).map((at) => text.slice(at, at + MIN_PREFIX_LENGTH));
 
 /** The shortest pieces by which a variable's value is recognised inside another string. */
-export const piecesOf = (name: string): readonly string[] => [
-  ...[...new Set(spellingsOf(variables.get(name) ?? ''))].flatMap(runsOf),
-  ...runsOf(variables.get(name) ?? '').map(hexOf),
-];
+export function piecesOf(name: string): readonly string[] {
+  const value = valueNamed(name) ?? '';
+  const texts = spellingsOf(value, isRecognisable);
+  return [
+    ...[...new Set([...texts, ...inBase64(texts)])].flatMap(runsOf),
+    ...runsOf(value).map(hexOf),
+  ];
+}
 
 export const isNoted = (name: string, value: string | undefined): boolean =>
   variables.has(name) && variables.get(name) === value;
 
-/** From now on, shows this value as `$NAME` if it is long enough to be a secret. */
+/** From now on, shows this value as `$NAME` if it is long enough to be a secret, and the password of a URL as `$NAME.password`. */
 export function noteVariable(name: string, value: string | undefined): void {
   if (isNoted(name, value)) return;
   variables.set(name, value);
   if (value === undefined || !isLong(value)) return;
+  hide(name, value, isLong);
+  for (const [password] of value.includes('://') ? value.matchAll(IN_VARIABLE) : [])
+    hideUrlPassword(`${name}.password`, password, value.replace(IN_VARIABLE, ''));
+}
+
+/** A client may send a password as it is written, as `URL` escapes it, or decoded. */
+function hideUrlPassword(name: string, written: string, restOfUrl: string): void {
+  const { password: escaped } = Object.assign(new URL('http://host'), { password: written });
+  const decoded = ignoringErrors(() => decodeURIComponent(written)) ?? written;
+  urlPasswords.set(name, decoded);
+  for (const password of new Set([written, escaped, decoded]))
+    if (EVERYDAY_PASSWORD.test(password)) notePassword(password, restOfUrl);
+    else if (isLong(password) || !isPublic(password, restOfUrl))
+      hide(name, password, isRecognisable);
+}
+
+function hide(name: string, value: string, isHidden: (text: string) => boolean): void {
   if ([...publicNames].some((text) => text.includes(value))) return;
+  const texts = [...new Set(spellingsOf(value, isHidden))];
   // A trace shows a Buffer in hexadecimal.
-  const texts = [...spellingsOf(value), hexOf(value)];
-  const all = [...texts.map((text) => [text, name] as const), ...spellings];
+  for (const text of [...new Set(inBase64(texts))].flatMap((encoded) => [encoded, hexOf(encoded)]))
+    if (!encodedSpellings.has(text)) encodedSpellings.set(text, name);
+  const all = [...[...texts, hexOf(value)].map((text) => [text, name] as const), ...spellings];
   spellings = new Map(all.sort(([a], [b]) => longestFirst(a, b)));
 }
 
 export function notePublicNames(names: readonly string[]): void {
-  for (const name of names.filter((text) => isLong(text) && !publicNames.has(text))) {
+  for (const name of names.filter((text) => isRecognisable(text) && !publicNames.has(text))) {
     publicNames.add(name);
     for (const text of spellings.keys()) if (name.includes(text)) spellings.delete(text);
   }
 }
 
+const isPublic = (password: string, publicText: string): boolean =>
+  `password ${publicText}`.toLowerCase().includes(password);
+
 /** From now on, hides this password outside URLs too, unless it is an everyday word of reports, such as `test` or `postgres`. */
 export function notePassword(password: string | undefined, publicText: string): void {
-  if (password === undefined || password.length < 4) return;
-  if (`password ${publicText}`.toLowerCase().includes(password)) return;
+  if (password === undefined || password.length < 4 || isPublic(password, publicText)) return;
   passwords.set(password, new RegExp(`(?<!\\w)${escapePattern(password)}(?!\\w)`, 'g'));
 }
 
+const encodedSpans = (text: string): readonly SecretSpan[] =>
+  spansOf(text, encodedSpellings, wholeBase64);
+
 function withoutVariables(text: string): string {
+  if (!isRecognisable(text)) return text;
   let rest = text;
-  for (const [value, name] of isLong(text) ? spellings : [])
-    rest = rest.replaceAll(value, () => `$${name}`);
+  for (const [value, name] of spellings) rest = rest.replaceAll(value, () => `$${name}`);
+  // Base64 comes second, because a token may encode another variable in one of its parts.
+  for (const { start, end, name } of encodedSpans(rest).toReversed())
+    rest = `${rest.slice(0, start)}$${name}${rest.slice(end)}`;
   rest = rest.replace(JSON_ERROR, (message, quoted: string) =>
     hasPieces() || beginningAtEnd(quoted) ? 'Unexpected token: … is not valid JSON' : message,
   );
@@ -138,7 +188,12 @@ function withoutCutValue(text: string): string {
 
 /** The beginning of a value with which a string ends. */
 function beginningAtEnd(text: string): SecretSpan | undefined {
-  for (const [value, name] of spellings) {
+  const encoded = beginningOf(encodedSpellings, text);
+  return beginningOf(spellings, text) ?? (encoded && wholeBase64(text, encoded));
+}
+
+function beginningOf(strings: SecretStrings, text: string): SecretSpan | undefined {
+  for (const [value, name] of strings) {
     const prefix = value.slice(0, MIN_PREFIX_LENGTH);
     const first = text.indexOf(prefix, text.length - value.length);
     for (let start = first; start >= 0; start = text.indexOf(prefix, start + 1))
@@ -154,10 +209,14 @@ export function findSecrets(
 ): readonly (SecretSpan & { readonly isPart: boolean })[] {
   const last = beginningAtEnd(stream);
   const beginning = last ? [[stream.slice(last.start), last.name] as const] : [];
-  return spansOf(stream, new Map([...spellings, ...pieces, ...beginning])).map((span) => ({
-    ...span,
-    isPart: !spellings.has(stream.slice(span.start, span.end)),
-  }));
+  const encoded = new Map(
+    encodedSpans(stream).map(({ start, end, name }) => [stream.slice(start, end), name]),
+  );
+  const all = new Map([...spellings, ...encoded, ...pieces, ...beginning]);
+  return spansOf(stream, all).map((span) => {
+    const text = stream.slice(span.start, span.end);
+    return { ...span, isPart: !spellings.has(text) && !encoded.has(text) };
+  });
 }
 
 const isPlaceholder = (text: string): boolean => text[0] === '$' && variables.has(text.slice(1));
@@ -229,8 +288,9 @@ export const redactServerData = <Data>(data: Data): Data =>
 export function comparable<Data>(data: Data): Data {
   const expand = (text: string) => {
     let rest = withoutVariables(text);
-    for (const name of rest.includes('$') ? [...variables.keys()].sort(longestFirst) : [])
-      rest = rest.replaceAll(`$${name}`, (found) => variables.get(name) ?? found);
+    const names = rest.includes('$') ? [...variables.keys(), ...urlPasswords.keys()] : [];
+    for (const name of names.sort(longestFirst))
+      rest = rest.replaceAll(`$${name}`, (found) => valueNamed(name) ?? found);
     return withoutPasswords(rest);
   };
   return rewritten(data, { value: expand, key: expand });
