@@ -6,6 +6,7 @@ import { manualPage } from '../../output/report/command-line.ts';
 import { pairEntries, withLogicalTimes } from '../histories/paired-entries.ts';
 import { type HistoryEntry, locateErrors, parseEntries } from '../histories/parse-entries.ts';
 import { checkInBothOrders } from '../histories/time-order.ts';
+import { validateCompletedKey } from '../histories/validate-keys.ts';
 import { aLevel, type CheckedTransactions, checkTransactions } from './check-transactions.ts';
 import { LEVELS, type Level } from './levels.ts';
 import type { Answer, Operation, RecordedTransaction } from './transaction.ts';
@@ -39,7 +40,12 @@ export function checkTransactionFile(
     const { type, logicalTime: to } = completion;
     if (type === 'fail') return { client, operations, from, to };
     const responses = withLocation(completion.line, () =>
-      microOperations(completion).map(parseResponse),
+      microOperations(completion).map((step, index) => {
+        const key = operations[index]?.key;
+        if (key !== undefined)
+          validateCompletedKey(step[1] == null ? key : String(step[1]), key, line);
+        return parseResponse(step);
+      }),
     );
     return { client, operations, from, to, answers: responses };
   });
