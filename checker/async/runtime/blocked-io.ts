@@ -3,8 +3,8 @@
  * hidden.
  */
 
+import { notePublicCall, watchFiles } from './file-calls.ts';
 import { type Patch, type Patches, replaceIn, wrapMethod } from './patch.ts';
-import { watchFiles } from './real-files.ts';
 import { blockedMessage } from './real-operations.ts';
 import { noteRealOperation, rejectUse, runAsChecker } from './runtime.ts';
 import { builtIn } from './shared.ts';
@@ -14,8 +14,8 @@ export function blockIo(): void {
   replaceFetch();
   if (builtIn === undefined) return;
   const files = builtIn('node:fs');
-  replaceUnlessLive(files, { ...blockModule(files, 'fs'), writeSync });
-  replaceUnlessLive(files.promises, blockModule(files.promises, 'fs.promises'));
+  replaceUnlessLive(files, { ...blockModule(files, 'fs'), writeSync }, notePublicCall);
+  replaceUnlessLive(files.promises, blockModule(files.promises, 'fs.promises'), notePublicCall);
   watchFiles();
   // A client may have connected before the search.
   const network = blockedFunction('the network');
@@ -36,11 +36,17 @@ const REPLACE_FETCH =
   'Add a fake with a method fetch to the world, as in world: { net }, and write replaces: { net: globalThis }.';
 
 /** Re-executed code (`runtime.live`) keeps the original functions. Its sockets are intercepted, and its file operations are watched and awaited. */
-function replaceUnlessLive(object: object, replacements: Patches): void {
+function replaceUnlessLive(
+  object: object,
+  replacements: Patches,
+  note?: typeof notePublicCall,
+): void {
   for (const [name, replacement] of Object.entries(replacements))
-    wrapMethod(object, name, (runtime, { args, original }) =>
-      runtime.live ? original(...args) : replacement(runtime, ...args),
-    );
+    wrapMethod(object, name, (runtime, { args, original }) => {
+      if (runtime.live === undefined) return replacement(runtime, ...args);
+      note?.(runtime, name, args);
+      return original(...args);
+    });
 }
 
 function silence(object: object, name: string, stub: Patch): void {

@@ -10,6 +10,7 @@ import { blockIo, replaceFetch } from './blocked-io.ts';
 import { isReplaced, replaceIn, replaceProperty } from './patch.ts';
 import { replaceProcessEvents, watchListeners } from './process-events.ts';
 import { builtIn, shared } from './shared.ts';
+import { watchSqlite } from './sqlite-files.ts';
 import { replaceTimers } from './timer-functions.ts';
 import { replaceWebCrypto } from './web-crypto.ts';
 
@@ -23,6 +24,7 @@ const hasFakeTimers = (): boolean => 'clock' in setTimeout;
 export function replaceSavedFunctions(): void {
   watchListeners();
   replaceFetch();
+  watchSqlite();
   if (hasFakeTimers()) return;
   replaceTimers();
   replaceClockFunctions();

@@ -1,59 +1,39 @@
 /**
  * Keeps real files from carrying state from one execution or check to the next. Re-executed tasks may read a file or change it, but not
  * both, and code with snapshots may only read.
- *
- * Every API of `node:fs` ends in a few native functions, including streams, file handles and functions that a module has saved. So those
- * are watched, and they receive validated paths and numeric flags.
  */
 
-import { ignoringErrors } from '../../language/errors.ts';
+import { ignoringErrors, ModelError } from '../../language/errors.ts';
 import { callerLocation, captureStack } from '../../language/findings/stack.ts';
-import { wrapMethod } from './patch.ts';
 import { locationSuffix } from './real-operations.ts';
 import { abortSearch, type Runtime, rejectUse, runAsChecker } from './runtime.ts';
 import { shared } from './shared.ts';
 
-const KINDS = ['read', 'stat', 'list', 'append', 'write'] as const;
+/** `walk` lists a folder recursively. `create` makes a folder, and `claim` fails to, because it exists. */
+const KINDS = ['read', 'stat', 'list', 'walk', 'append', 'write', 'create', 'claim'] as const;
 
 type Kind = (typeof KINDS)[number];
-type Access = { readonly kind: Kind; readonly path: string; readonly isTask: boolean };
-type Args = readonly unknown[];
+
+interface Access {
+  readonly kind: Kind;
+  readonly path: string;
+  readonly isTask: boolean;
+  readonly location: ReturnType<typeof callerLocation>;
+}
 
 /** The paths or descriptors that a call accesses in each way. */
-type Files = Partial<Record<Kind, Args>>;
+export type AccessedFiles = Partial<Record<Kind, readonly unknown[]>>;
 
 /** The changes that each kind of access may not observe. A logger appends, but looks at the size of its file and at its folder. */
 const OBSERVES: Readonly<Record<Kind, readonly Kind[]>> = {
   read: ['append', 'write'],
   stat: ['write'],
   list: ['write'],
+  walk: ['write'],
   append: [],
   write: [],
-};
-
-/** The native functions, and the files in their arguments. */
-const ACCESSES: readonly [string[], (args: Args) => Files][] = [
-  [['open', 'openFileHandle'], ([file, flags]) => opening(file, Number(flags))],
-  [['writeFileUtf8'], ([file, , flags]) => opening(file, Number(flags))],
-  [['readFileUtf8', 'read', 'readBuffers', 'access', 'existsSync'], ([file]) => ({ read: [file] })],
-  // `readFile` has saved the native `read`, but begins with a request that has a context.
-  [['fstat'], ([file, , request]) => (Object(request).context ? { read: [file] } : {})],
-  [['stat', 'lstat'], ([file]) => ({ stat: [file] })],
-  [['readdir', 'readdirRecursive'], ([folder]) => ({ list: [folder] })],
-  [['writeBuffer', 'writeBuffers', 'writeString'], ([file]) => ({ append: [file] })],
-  [['ftruncate', 'unlink', 'rmdir', 'rmSync'], ([file]) => ({ write: [file] })],
-  [['rename'], ([from, to]) => ({ write: [from, to] })],
-  [['symlink'], ([, link]) => ({ write: [link] })],
-  [
-    ['copyFile', 'link', 'cpSyncOverrideFile', 'cpSyncCopyDir'],
-    ([from, to]) => ({ read: [from], write: [to] }),
-  ],
-];
-
-/** From Node.js 26, these native classes read or write a whole file at once. Their method `run` gets the path, but not the flags. */
-const JOBS: Readonly<Record<string, (file: unknown) => Files>> = {
-  ReadFileJob: (file) => ({ read: [file] }),
-  WriteFileJob: (file) => (isAppending() ? { append: [file] } : { write: [file] }),
+  create: [],
+  claim: [],
 };
 
 /** The accesses in the running check. */
@@ -76,50 +56,8 @@ export const hasSharedFile = (): boolean => sharing.isFound;
 
 export const countFileAccesses = (): number => accesses.size;
 
-export function watchFiles(): void {
-  const native: object = Object(Reflect.apply(Reflect.get(process, 'binding'), process, ['fs']));
-  for (const [names, accessesOf] of ACCESSES)
-    for (const name of names.filter((name) => name in native))
-      wrapMethod(native, name, (runtime, { args, original }) => {
-        try {
-          noteAll(runtime, accessesOf(args));
-        } catch (error) {
-          return fail(args.at(-1), error);
-        }
-        return original(...args);
-      });
-  for (const [name, accessesOf] of Object.entries(JOBS).filter(([name]) => name in native))
-    wrapMethod(Reflect.get(native, name).prototype, 'run', (runtime, { self, args, original }) => {
-      try {
-        noteAll(runtime, accessesOf(args[0]));
-      } catch (error) {
-        // A job returns the error that keeps it from starting. It is marked as ended, so that Holds does not wait for it.
-        Object.assign(Object(self), { _destroyed: true });
-        return error;
-      }
-      return original(...args);
-    });
-}
-
-/** A call with a callback gets the error there, and its request is marked as ended, so that Holds does not wait for it. */
-function fail(request: unknown, error: unknown): void {
-  const { oncomplete } = Object(request);
-  if (oncomplete === undefined) throw error;
-  Object.assign(Object(request), { _destroyed: true });
-  process.nextTick(() => oncomplete.call(request, error));
-}
-
-/** An exclusive creation tests for existence. Loggers also use `a+`, which counts as a read only where later reads cannot be seen. */
-function opening(file: unknown, flags: number): Files {
-  const { O_APPEND, O_CREAT, O_EXCL, O_RDWR, O_WRONLY } =
-    process.getBuiltinModule('node:fs').constants;
-  const isWriteOnly = flags & O_WRONLY || (flags & O_APPEND && process.platform === 'linux');
-  const read = flags & O_EXCL || !isWriteOnly ? [file] : [];
-  if (flags & O_APPEND) return { read, append: [file] };
-  return { read, write: flags & (O_WRONLY | O_RDWR | O_CREAT) ? [file] : [] };
-}
-
-function noteAll(runtime: Runtime, files: Files): void {
+/** @throws ModelError if the running code may not access these files */
+export function noteFiles(runtime: Runtime, files: AccessedFiles): void {
   for (const kind of KINDS) for (const file of files[kind] ?? []) note(runtime, kind, file);
 }
 
@@ -129,10 +67,22 @@ function note({ live }: Runtime, kind: Kind, file: unknown): void {
   const isTask = live?.isTask === true;
   if (!isTask && !(live && sharing.isWatched)) return;
   const path = runAsChecker(() => realPathOf(file));
+  if (path === undefined) return;
+  notePath(kind, path, isTask);
+  // A symbolic link can be changed too, and then leads elsewhere.
+  if (typeof file !== 'number')
+    notePath(
+      kind,
+      runAsChecker(() => process.getBuiltinModule('node:path').resolve(String(file))),
+      isTask,
+    );
+}
+
+function notePath(kind: Kind, path: string, isTask: boolean): void {
   const key = `${isTask} ${kind} ${path}`;
-  if (path === undefined || accesses.has(key)) return;
-  if ((kind === 'stat' || kind === 'list') && isRemovingOrCopying()) return;
-  const access = { kind, path, isTask };
+  if (accesses.has(key)) return;
+  if (['stat', 'list', 'walk'].includes(kind) && isRemovingOrCopying()) return;
+  const access = { kind, path, isTask, location: runAsChecker(callerLocation) };
   const conflicts = [...accesses.values()].filter(
     (one) => observes(access, one) || observes(one, access),
   );
@@ -140,25 +90,59 @@ function note({ live }: Runtime, kind: Kind, file: unknown): void {
   const other = conflicts.find((one) => isTask && one.isTask);
   // Of a folder and a file inside it, the message names the file.
   if (other)
-    abortSearch(runAsChecker(() => bothWays(other.path.startsWith(path) ? other.path : path)));
+    abortSearch(
+      runAsChecker(() => bothWays(other.path.startsWith(path) ? other.path : path, access)),
+    );
   accesses.set(key, access);
 }
 
 /** A change of a folder changes all that is below it, and a change of a file shows in the list of its folder. */
-function observes({ kind, path }: Access, change: Access): boolean {
-  if (!OBSERVES[kind].includes(change.kind)) return false;
-  const { dirname, sep } = process.getBuiltinModule('node:path');
+const observes = (access: Access, change: Access): boolean =>
+  OBSERVES[access.kind].includes(change.kind) &&
+  (isWithin(access.path, change.path) || lists(access, change.path));
+
+const isWithin = (path: string, folder: string): boolean => {
+  const { sep } = process.getBuiltinModule('node:path');
+  return (path + sep).startsWith(folder + sep);
+};
+
+const lists = ({ kind, path }: Access, entry: string): boolean =>
+  kind === 'walk'
+    ? entry !== path && isWithin(entry, path)
+    : kind === 'list' && path === process.getBuiltinModule('node:path').dirname(entry);
+
+/**
+ * Rejects a check whose tasks have both created a folder and looked for it, unless they only needed a place for their output. That shows
+ * later than either access, so call this when the search has ended.
+ * @throws ModelError after removing the folder if it is new and empty, because the next check would find it and pass
+ */
+export function rejectSharedFolders(): void {
+  const all = [...accesses.values()].filter(({ isTask }) => isTask);
+  const folders = all.filter(({ kind }) => kind === 'create' || kind === 'claim');
+  const observed = folders.filter((folder) => isObserved(folder, all));
+  const [first] = observed;
+  if (first === undefined) return;
+  for (const { kind, path } of folders.toReversed())
+    if (kind === 'create' && observed.some((one) => isWithin(path, one.path)))
+      ignoringErrors(() => process.getBuiltinModule('node:fs').rmdirSync(path));
+  throw new ModelError(
+    `${bothWays(first.path, first, 'create and look for the folder')} If the folder only has to exist, create it before the check or with { recursive: true }, and without testing for it.`,
+  );
+}
+
+function isObserved({ kind, path }: Access, all: readonly Access[]): boolean {
+  const inside = all.filter((one) => isWithin(one.path, path)).map((one) => one.kind);
+  if (inside.includes('append')) return false;
+  if (kind === 'claim' || all.some((one) => lists(one, path))) return true;
   return (
-    (path + sep).startsWith(change.path + sep) || (kind === 'list' && path === dirname(change.path))
+    !inside.includes('write') &&
+    all.some((one) => one.path === path && OBSERVES[one.kind].length > 0)
   );
 }
 
 /** `rm` and `cp` look at their destination first, but do not tell the code what they have seen. */
-const isRemovingOrCopying = (): boolean =>
+export const isRemovingOrCopying = (): boolean =>
   /node:internal\/fs\/(utils|rimraf|cp)\b/.test(runAsChecker(captureStack).stack ?? '');
-
-const isAppending = (): boolean =>
-  /appendFile \(node:/.test(runAsChecker(captureStack).stack ?? '');
 
 /** The absolute path without symbolic links, even of a file that does not exist. Only Linux tells the path of a descriptor. */
 function realPathOf(file: unknown): string | undefined {
@@ -178,5 +162,5 @@ function realPathOf(file: unknown): string | undefined {
   }
 }
 
-const bothWays = (path: string): string =>
-  `the tasks both write and read the file ${path}${locationSuffix(callerLocation()())}. A real file outlives executions and checks, so the verdict would depend on earlier ones. Keep its data in a live fake instead, as in world: () => ({ disk: new FakeDisk() }).`;
+const bothWays = (path: string, { location }: Access, use = 'write and read the file'): string =>
+  `the tasks both ${use} ${path}${locationSuffix(location())}. A real file outlives executions and checks, so the verdict would depend on earlier ones. If the calls are synchronous, keep the data in a variable that world resets, as in world() { files.clear(); return {}; }. Otherwise use a live fake, as in world: () => ({ disk: new FakeDisk() }).`;

@@ -45,7 +45,7 @@ export function patcherFor<Runtime>(currentRuntime: () => Runtime | undefined) {
   }
 
   /** Wraps one method of an object while Holds runs code. Wrapping it again has no effect. */
-  function wrapMethod(object: object, name: string, wrapper: Wrapper<Runtime>): void {
+  function wrapMethod(object: object, name: PropertyKey, wrapper: Wrapper<Runtime>): void {
     const current: unknown = Reflect.get(object, name);
     if (isReplaced(current)) return;
     const real = originalOf(current);

@@ -87,14 +87,18 @@ const WRITES = Object.entries<Action>({
   rmSync: () => fs.rmSync(file, { force: true }),
 });
 
-describe.each(WRITES)('a write by %s', (_, change) => {
+describe.each(WRITES)('a write by %s', (name, change) => {
   test('is rejected after a read, and has no effect', async () => {
     await expectRejection(outcomeOf([read, change]));
     expect(read()).toBe('old');
   });
 
   test('is allowed if only another file is read', async () => {
-    expect(await outcomeOf([() => readFileSync('package.json'), change])).toBe('holds');
+    // A rename fails unless each execution has its source.
+    const sources = name.includes('rename') ? [file, other] : [];
+    const restore = () =>
+      sources.map((path) => writeFileSync(path, path === file ? 'old' : 'other'));
+    expect(await outcomeOf([() => readFileSync('package.json'), restore, change])).toBe('holds');
     expect(existsSync(file) && read()).not.toBe('old');
   });
 
@@ -204,7 +208,7 @@ test('a node of a network is rejected in every check, with the line and the reme
   const actions = [() => fs.rmSync(file, { force: true }), () => existsSync(file) || write()];
   for (const _ of ['first', 'second'])
     await expect(outcomeOf(actions, 'a network')).rejects.toThrow(
-      /vote at .*side-effects\.medium\.test\.ts:\d+\. .* live fake/,
+      /vote at .*side-effects\.slow\.test\.ts:\d+\. .* live fake/,
     );
 });
 
