@@ -1,10 +1,20 @@
 // The PostgreSQL and Redis servers that tests start for themselves.
 import { type ChildProcess, execFileSync, spawn, spawnSync } from 'node:child_process';
+import { createHash } from 'node:crypto';
 import { once } from 'node:events';
-import { chownSync, existsSync, mkdtempSync, readdirSync, rmSync } from 'node:fs';
+import {
+  chownSync,
+  existsSync,
+  mkdirSync,
+  mkdtempSync,
+  readdirSync,
+  realpathSync,
+  renameSync,
+  rmSync,
+} from 'node:fs';
 import { createServer } from 'node:net';
 import { tmpdir } from 'node:os';
-import { delimiter, join } from 'node:path';
+import { delimiter, dirname, join, resolve } from 'node:path';
 import { setTimeout } from 'node:timers/promises';
 import { PREFIX } from '../../checker/commands/queue/job.ts';
 import { missingProgram } from './missing-program.ts';
@@ -12,18 +22,29 @@ import { missingProgram } from './missing-program.ts';
 /** Debian has the programs of the server in a folder for each version, which is not on the path. */
 const VERSIONS = '/usr/lib/postgresql';
 
-/** The first folder on the path that has a server, or else that of the newest such version. `.ci/run` looks in the same places. */
-const folderOfPrograms = [
+/** The first server on the path, or else the newest such version. `.ci/run` looks in the same places. */
+const serverProgram = [
   ...(process.env['PATH'] ?? '').split(delimiter),
   ...(existsSync(VERSIONS) ? readdirSync(VERSIONS) : [])
     .sort((one, other) => Number(other) - Number(one))
     .map((version) => join(VERSIONS, version, 'bin')),
-].find((folder) => existsSync(join(folder, 'postgres')));
+]
+  .map((folder) => join(folder, 'postgres'))
+  .find((path) => existsSync(path));
+
+const folderOfPrograms = serverProgram && dirname(realpathSync(serverProgram));
+
+/** The path of a program that comes with the server, such as `pg_dump`. Debian's wrappers on the path take longer than the programs. */
+export const postgresProgram = (name: string): string => join(folderOfPrograms ?? '', name);
+
+const release = spawnSync(postgresProgram('postgres'), ['--version'], { encoding: 'utf8' });
+
+/** The major version of the server. To test another one, put the folder of its programs first on the path. */
+export const postgresVersion = Number(/\d+/.exec(release.stdout)?.[0]);
 
 /** Why tests with PostgreSQL are skipped; undefined if they are not. */
 export const missingPostgres: string | undefined =
-  folderOfPrograms !== undefined &&
-  spawnSync(join(folderOfPrograms, 'postgres'), ['--version']).status === 0
+  release.status === 0
     ? undefined
     : missingProgram('there is no PostgreSQL server here: apt-get install postgresql');
 
@@ -34,6 +55,30 @@ const user = (): { readonly uid?: number; readonly gid?: number } => {
     Number(execFileSync('id', [flag, 'postgres'], { encoding: 'utf8' }));
   return { uid: idOf('-u'), gid: idOf('-g') };
 };
+
+/**
+ * Creates an empty cluster in the folder `data` of `cwd`. Tests change roles and restart their servers, so they cannot share one. They share
+ * the result of `initdb`, which takes ten times as long as a copy.
+ */
+function createCluster(cwd: string): void {
+  const locale = Object.entries(process.env).filter(([name]) => /^(LANG$|LC_|TZ$)/.test(name));
+  const inputs = JSON.stringify([folderOfPrograms, release.stdout, user(), locale]);
+  const digest = createHash('sha256').update(inputs).digest('hex').slice(0, 12);
+  const template = resolve(import.meta.dirname, '../../node_modules/.cache', `postgres-${digest}`);
+  const copy = (from: string, to: string) => execFileSync('cp', ['-Rp', join(from, 'data'), to]);
+  if (existsSync(template)) return void copy(template, cwd);
+  const options = ['-D', 'data', '-U', 'postgres', '-A', 'trust', '--no-sync'];
+  execFileSync(postgresProgram('initdb'), options, { ...user(), cwd, stdio: 'pipe' });
+  const draft = `${template}-${process.pid}`;
+  mkdirSync(draft, { recursive: true });
+  copy(cwd, draft);
+  try {
+    renameSync(draft, template);
+  } catch {
+    // Another test file has finished first.
+    rmSync(draft, { recursive: true });
+  }
+}
 
 /** A PostgreSQL server that only listens on a socket in a temporary folder. */
 export interface Postgres {
@@ -49,13 +94,7 @@ export async function postgres(...more: readonly string[]): Promise<Postgres> {
   const folder = mkdtempSync(join(tmpdir(), 'holds-postgres-'));
   const { uid, gid } = user();
   if (uid !== undefined && gid !== undefined) chownSync(folder, uid, gid);
-  const as = { ...user(), cwd: folder };
-  const program = (name: string) => join(folderOfPrograms ?? '', name);
-  const data = join(folder, 'data');
-  execFileSync(program('initdb'), ['-D', data, '-U', 'postgres', '-A', 'trust', '--no-sync'], {
-    ...as,
-    stdio: 'pipe',
-  });
+  createCluster(folder);
   const settings = [
     ...['listen_addresses=', `unix_socket_directories=${folder}`, 'max_connections=50'],
     // Nothing here must survive a crash of the machine.
@@ -65,9 +104,10 @@ export async function postgres(...more: readonly string[]): Promise<Postgres> {
     ...more,
   ];
   const started = async () => {
-    const words = ['-D', data, ...settings.flatMap((one) => ['-c', one])];
-    const server = spawn(program('postgres'), words, {
-      ...as,
+    const words = ['-D', join(folder, 'data'), ...settings.flatMap((one) => ['-c', one])];
+    const server = spawn(postgresProgram('postgres'), words, {
+      ...user(),
+      cwd: folder,
       stdio: ['ignore', 'ignore', 'pipe'],
     });
     await ready(server);
