@@ -10,6 +10,7 @@ import {
   postgres,
   spec,
 } from '../../../checker/index.ts';
+import { hasNewSeed, SEED } from '../../support/samples.ts';
 import { missingPostgres } from '../../support/servers.ts';
 import { PASSWORD, type TestPostgres, testPostgres } from '../servers/test-postgres.ts';
 import { ignore } from './clients.ts';
@@ -153,9 +154,16 @@ describe.skipIf(missingPostgres)('snapshots, live fakes and PostgreSQL', () => {
   });
   afterAll(() => pool.end().then(server.stop));
 
-  describe.each([{ loss: 1 }, { crash: 1, restart: 1 }])('under %j', (set) => {
-    const tags = 'crash' in set ? ['full'] : [];
-    test.each(Object.entries(DESIGNS))('%s', { tags }, async (_, design) => {
+  describe.each([
+    [{ loss: 1 }, 'a look before the write'],
+    [{ crash: 1, restart: 1 }, 'work that is skipped if the lock is taken'],
+  ])('under %j', (set, chosen) => {
+    // A new seed tries each design under one of the two faults.
+    const isDrawn = (index: number) => hasNewSeed && (index + SEED) % 2 === Number('loss' in set);
+    const designs = Object.entries(DESIGNS).filter(
+      ([name], index) => name === chosen || isDrawn(index),
+    );
+    test.each(designs)('%s', async (_, design) => {
       const verdicts = [];
       for (const subject of specsOf(design)) {
         const { outcome, counterexample } = await check(subject, { set });

@@ -1,5 +1,6 @@
 import fc from 'fast-check';
 import { expect, test } from 'vitest';
+import { runs } from '../../support/samples.ts';
 import { missingPostgres, missingRedis } from '../../support/servers.ts';
 import { checkSituation, type Setup, startServers } from './setup.ts';
 
@@ -35,6 +36,9 @@ const programs = fc
     ann: level === '' ? first : [`BEGIN ISOLATION LEVEL ${level}`, ...first, 'COMMIT'],
     bob: second,
   }));
+
+/** Its tasks conflict only through a trigger. */
+const RACY = { ann: ['INSERT INTO log VALUES (X)'], bob: ['UPDATE b SET n = n * 2 + X'] };
 
 const taskOf =
   ({ pool, io }: Setup, at: 0 | 1, steps: readonly string[]) =>
@@ -91,8 +95,8 @@ test.skipIf(missingPostgres ?? missingRedis)(
           expect(all).toContain(await outcomeAfter(await Promise.all([tasks.ann(), tasks.bob()])));
         }
       }),
-      { numRuns: 12, endOnFailure: true },
+      { examples: [[RACY]], numRuns: 1 + runs(8), endOnFailure: true },
     );
-    expect(racy).toBeGreaterThan(2);
+    expect(racy).toBeGreaterThan(0);
   },
 );

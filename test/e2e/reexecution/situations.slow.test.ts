@@ -1,18 +1,4 @@
-import * as clocks from './clock-situations.ts';
-import * as eventLoop from './event-loop-situations.ts';
-import * as expiry from './expiry-situations.ts';
-import * as postgres from './postgres-situations.ts';
-import * as node from './process-situations.ts';
-import * as redis from './redis-situations.ts';
-import * as serial from './serializable-situations.ts';
+import { CHOSEN } from './chosen-groups.ts';
 import { describeSituations } from './setup.ts';
 
-await describeSituations({
-  ...postgres,
-  ...redis,
-  ...node,
-  ...serial,
-  ...clocks,
-  ...expiry,
-  ...eventLoop,
-});
+await describeSituations(CHOSEN);

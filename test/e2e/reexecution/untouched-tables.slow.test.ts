@@ -4,7 +4,7 @@ import pg from 'pg';
 import { afterAll, test as anyTest, beforeAll, beforeEach, expect } from 'vitest';
 import { detailsOf } from '../../../checker/async/servers/server-data.ts';
 import { postgres, serializable } from '../../../checker/index.ts';
-import { missingPostgres } from '../../support/servers.ts';
+import { missingPostgres, postgresProgram } from '../../support/servers.ts';
 import { ByHand } from '../servers/by-hand.ts';
 import { dumpOf } from '../servers/dumps.ts';
 import { type TestPostgres, testPostgres } from '../servers/test-postgres.ts';
@@ -62,7 +62,11 @@ test('changes by another program are seen and undone', async () => {
   await ByHand.run({ db: postgres(database.url) }, async (hand) => {
     expect(await numbersIn(hand)).toEqual([10, 20]);
     for (const n of [21, 22]) {
-      execFileSync('psql', [database.url, '-c', `UPDATE notes SET n = ${n} WHERE owner = 2`]);
+      execFileSync(postgresProgram('psql'), [
+        database.url,
+        '-c',
+        `UPDATE notes SET n = ${n} WHERE owner = 2`,
+      ]);
       expect(await numbersIn(hand)).toEqual([10, n]);
     }
     await hand.servers.restore();

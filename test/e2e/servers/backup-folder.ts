@@ -4,6 +4,8 @@ import { tmpdir } from 'node:os';
 import { join } from 'node:path';
 import { text } from 'node:stream/consumers';
 import { beforeEach, vi } from 'vitest';
+import { offlineEnv } from '../../unit/commands/cli/started.ts';
+import { bundled } from './bundled.ts';
 
 /** Gives each test of a file its own temporary folder, in which Holds keeps its copies of the data. */
 export function backupFolder() {
@@ -13,10 +15,10 @@ export function backupFolder() {
     backups: () => readdirSync(folder.path).filter((name) => name.startsWith('holds-backup-')),
     /** Resolves to the standard error of a check that gets a signal after this request, once its watchdog has ended too. */
     cutShort(url: string, request: string, signal: string): Promise<string> {
-      const program = ['--import', 'tsx/esm', 'test/e2e/servers/cut-short.ts'];
-      // The loader keeps its cache in the usual folder.
-      const env = { ...process.env, TMPDIR: usual, BACKUPS: folder.path };
-      return text(spawn(process.execPath, [...program, url, request, signal], { env }).stderr);
+      const env = { ...offlineEnv(), TMPDIR: folder.path };
+      return text(
+        spawn(process.execPath, [bundled('cut-short'), url, request, signal], { env }).stderr,
+      );
     },
   };
   beforeEach(() => {

@@ -5,7 +5,6 @@ import { postgres, redis } from '../../../checker/async/servers/server.ts';
 import { ByHand } from './by-hand.ts';
 
 const [url = '', request = '', signal] = process.argv.slice(2);
-process.env['TMPDIR'] = process.env['BACKUPS'];
 
 const [server, send] = url.startsWith('redis')
   ? [redis(url), () => new Redis(url).call(request)]

@@ -4,34 +4,36 @@ import fc from 'fast-check';
 import pg from 'pg';
 import { afterAll, test as anyTest, beforeAll, expect } from 'vitest';
 import { postgres } from '../../../checker/async/servers/server.ts';
+import { runs, SEED } from '../../support/samples.ts';
 import { missingPostgres } from '../../support/servers.ts';
 import { backupFolder } from './backup-folder.ts';
 import { ByHand } from './by-hand.ts';
 import { dumpOf, load } from './dumps.ts';
 import { schemas } from './random-schemas.ts';
-import { PASSWORD, type TestPostgres, testPostgres } from './test-postgres.ts';
+import { needsSuperuser, type TestPostgres, testPostgres } from './test-postgres.ts';
 
 const test = anyTest.skipIf(missingPostgres);
 
 let db: TestPostgres;
 const folder = backupFolder();
-const drawn = fc.sample(schemas, { seed: 1, numRuns: 12 });
+const drawn = fc.sample(schemas, { seed: SEED, numRuns: runs(12) });
 
 beforeAll(async () => {
   db = await testPostgres();
+  await db.createOwner();
   await db.sql(
     'app_test',
-    `CREATE ROLE owner LOGIN PASSWORD '${PASSWORD}'; GRANT SET ON PARAMETER session_replication_role TO owner;
-    ALTER DATABASE app_test OWNER TO owner; ALTER ROLE owner SET DateStyle = 'SQL, DMY'; ALTER ROLE owner SET extra_float_digits = -3`,
+    `ALTER DATABASE app_test OWNER TO owner; ALTER ROLE owner SET DateStyle = 'SQL, DMY'; ALTER ROLE owner SET extra_float_digits = -3`,
   );
 });
 afterAll(() => db.stop());
 
-test('the majority of the random schemas are accepted, but not all', () => {
-  expect(drawn.filter(({ isRestorable }) => isRestorable)).toHaveLength(9);
-});
-
-test.each(drawn.map((schema, index) => ({ ...schema, role: index % 2 ? 'owner' : 'postgres' })))(
+test.each(
+  drawn.map((schema, index) => ({
+    ...schema,
+    role: index % 2 && !needsSuperuser ? 'owner' : 'postgres',
+  })),
+)(
   'a check by $role leaves the dump of schema %# unchanged',
   async ({ seed, change, isRestorable, role }) => {
     await db.seed(`GRANT ALL ON SCHEMA public TO owner; SET ROLE owner; ${seed}`);

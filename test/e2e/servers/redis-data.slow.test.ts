@@ -3,6 +3,7 @@ import { readFileSync } from 'node:fs';
 import { Redis } from 'ioredis';
 import { afterAll, test as anyTest, beforeAll, beforeEach, expect, onTestFinished } from 'vitest';
 import { keyDetails, redis } from '../../../checker/index.ts';
+import { DeadlinePassed } from '../../../checker/language/errors.ts';
 import { endServers, missingRedis, type RedisServer, redisServer } from '../../support/servers.ts';
 import { backupFolder } from './backup-folder.ts';
 import { ByHand, refusalOf } from './by-hand.ts';
@@ -120,3 +121,20 @@ test.each(['SIGINT', 'SIGKILL'])(
     expect([digest(), folder.backups()]).toEqual([before, []]);
   },
 );
+
+// This process survives the signal, so the watchdog, which Windows lacks, cannot repair the result.
+test('after a signal, a key gets its real time to live back', async () => {
+  command('EXPIRE seed 3600');
+  const survive = () => undefined;
+  process.on('SIGHUP', survive);
+  onTestFinished(() => void process.off('SIGHUP', survive));
+  let seconds = 0;
+  const check = ByHand.run({ cache: redis(url) }, async () => {
+    command('DEL seed');
+    process.emit('SIGHUP', 'SIGHUP');
+    seconds = Number(command('TTL seed'));
+  });
+  await expect(check).rejects.toBeInstanceOf(DeadlinePassed);
+  expect(seconds).toBeGreaterThan(0);
+  expect(seconds).toBeLessThanOrEqual(3600);
+});

@@ -1,24 +1,23 @@
+import { execFileSync } from 'node:child_process';
 import { join } from 'node:path';
 import pg from 'pg';
 import { afterAll, test as anyTest, beforeAll, expect, vi } from 'vitest';
 import { postgres } from '../../../checker/async/servers/server.ts';
-import { missingPostgres } from '../../support/servers.ts';
+import { missingPostgres, postgresProgram } from '../../support/servers.ts';
 import { backupFolder } from './backup-folder.ts';
-import { refusalOf } from './by-hand.ts';
+import { ByHand, refusalOf } from './by-hand.ts';
 import { dumpOf, load } from './dumps.ts';
-import { PASSWORD, type TestPostgres, testPostgres } from './test-postgres.ts';
+import { needsSuperuser, type TestPostgres, testPostgres } from './test-postgres.ts';
 
 const test = anyTest.skipIf(missingPostgres);
+const testAsOwner = anyTest.skipIf(missingPostgres ?? needsSuperuser);
 
 let db: TestPostgres;
 const folder = backupFolder();
 
 beforeAll(async () => {
   db = await testPostgres();
-  await db.sql(
-    'postgres',
-    `CREATE ROLE owner LOGIN PASSWORD '${PASSWORD}'; GRANT SET ON PARAMETER session_replication_role TO owner`,
-  );
+  await db.createOwner();
 });
 afterAll(() => db.stop());
 
@@ -124,7 +123,8 @@ test.each(['SIGINT', 'SIGKILL'])(
   'after %s, the file stays only if it is needed',
   async (ending) => {
     await renew();
-    const before = await seeded(EXPIRING);
+    // Holds redefines what reads the clock, and must undo that too.
+    const before = await seeded(`${EXPIRING}; CREATE TABLE events (at timestamptz DEFAULT now())`);
     expect(await cutShort('DELETE FROM accounts; DELETE FROM offers', ending)).toBe('');
     expect([dumpOf(db.url), backups()]).toEqual([before, []]);
     const message = await cutShort(`DELETE FROM accounts; DELETE FROM offers; ${EXPIRE}`, ending);
@@ -136,6 +136,7 @@ test.each(['SIGINT', 'SIGKILL'])(
 );
 
 test.each([
+  ['CREATE TABLE more ()', 'table public.more, type public.more, type public.more[]'],
   [
     'ALTER TABLE accounts ALTER balance SET DEFAULT 5',
     'table public.accounts, default value for public.accounts.balance',
@@ -155,6 +156,14 @@ test.each([
   expect(message).toContain(`which Holds cannot undo: ${names}. Run migrations`);
   expect(await db.sql('app_test', 'SELECT sum(balance) FROM accounts')).toEqual([{ sum: '200' }]);
   expect(backups()).toEqual([]);
+});
+
+test('defaults, views and functions that read the clock are as before', async () => {
+  const before = await seeded(`CREATE TABLE events (at timestamptz DEFAULT now());
+    CREATE VIEW recent AS SELECT FROM events WHERE at <= now();
+    CREATE FUNCTION stamp() RETURNS timestamptz LANGUAGE sql AS 'SELECT now()'`);
+  const sql = 'INSERT INTO events DEFAULT VALUES';
+  expect([await check(sql), dumpOf(db.url)]).toEqual(['accepted', before]);
 });
 
 test('temporary objects and maintenance are no change of the schema', async () => {
@@ -180,7 +189,7 @@ test.each([
   expect(await db.sql('app_test', 'TABLE accounts')).toEqual(rows);
 });
 
-test('rows that a policy hides from their owner are left alone', async () => {
+testAsOwner('rows that a policy hides from their owner are left alone', async () => {
   const before = await seeded(
     `${HAND_OVER}; ALTER TABLE accounts ENABLE ROW LEVEL SECURITY, FORCE ROW LEVEL SECURITY`,
   );
@@ -188,12 +197,23 @@ test('rows that a policy hides from their owner are left alone', async () => {
   expect(dumpOf(db.url)).toBe(before);
 });
 
-test.each([
+testAsOwner('a table that refers to a changed one has its rows in the next execution', async () => {
+  await db.seed(`${ACCOUNTS}; CREATE TABLE cards (account int REFERENCES accounts); INSERT INTO cards VALUES (1);
+    ${HAND_OVER}; ALTER TABLE cards OWNER TO owner`);
+  await ByHand.run({ db: postgres(db.urlOf('app_test', 'owner')) }, async ({ servers }) => {
+    execFileSync(postgresProgram('psql'), [db.url, '-c', 'UPDATE accounts SET balance = 1']);
+    await servers.restore();
+    expect(await servers.readData()).toMatchObject({ db: { cards: [{ account: 1 }] } });
+  });
+});
+
+test.for([
   ['postgres', ''],
   ['postgres', 'ANALYZE'],
   ['owner', ''],
   ['owner', 'ANALYZE'],
-])('plans stay as they are for the role %s, after "%s"', async (role, maintenance) => {
+])('plans stay as they are for the role %s, after "%s"', async ([role, maintenance], { skip }) => {
+  skip(role === 'owner' && needsSuperuser);
   await db.seed(`${ACCOUNTS}; CREATE TABLE cards (account int REFERENCES accounts); INSERT INTO cards VALUES (1);
     ${HAND_OVER}; ALTER TABLE cards OWNER TO owner; ${maintenance}`);
   const plans = () => db.sql('app_test', 'EXPLAIN SELECT FROM accounts, cards WHERE id = 1');

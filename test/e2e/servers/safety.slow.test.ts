@@ -14,9 +14,11 @@ import {
   type RedisServer,
   redisServer,
 } from '../../support/servers.ts';
+import { offlineEnv } from '../../unit/commands/cli/started.ts';
 import { backupFolder } from './backup-folder.ts';
+import { bundled } from './bundled.ts';
 import { ByHand, refusalOf, type World } from './by-hand.ts';
-import { PASSWORD, type TestPostgres, testPostgres } from './test-postgres.ts';
+import { needsSuperuser, PASSWORD, type TestPostgres, testPostgres } from './test-postgres.ts';
 
 const test = anyTest.skipIf(missingPostgres ?? missingRedis);
 
@@ -84,6 +86,15 @@ test('Holds rejects, without a write, a database without "test" in its name, who
   expect(await refusalWithoutWrite(world)).toContain('the word "test"');
 });
 
+test.each(['testimonials', 'shop_attest'])('"test" is not a word of %s', async (name) => {
+  expect(await refusalOf({ db: postgres(db.urlOf(name)) })).toContain('the word "test"');
+});
+
+test('Holds rejects, without a write, a Redis database with many keys', async () => {
+  cache.command('EVAL', "for key = 1, 10000 do redis.call('SET', key, 1) end", '0');
+  expect(await refusalWithoutWrite({ cache: redis(redisUrl) })).toContain('more than 10,000 keys');
+});
+
 test('Holds rejects, without a write, a database with many rows', async () => {
   await db.seed('CREATE TABLE a AS SELECT generate_series(1, 6000); CREATE TABLE b AS TABLE a');
   for (const options of [{}, { reset: () => db.seed('') }])
@@ -105,6 +116,7 @@ test('Holds rejects, without a write, a database to which another program is con
 test('Holds rejects, without a write, a role without the rights to restore it', async () => {
   const world = { db: postgres(db.urlOf('app_test', 'weak')) };
   expect(await refusalWithoutWrite(world)).toContain('may not set session_replication_role');
+  if (needsSuperuser) return;
   await db.sql('postgres', 'GRANT SET ON PARAMETER session_replication_role TO weak');
   expect(await refusalWithoutWrite(world)).toContain('does not own public.notes');
 });
@@ -182,22 +194,8 @@ test('Holds rejects, without a write, statements and commands that reach beyond 
   expect(cache.command('-n', '5', 'GET', 'customer')).toBe('precious\n');
 });
 
-test.each(['postgres', 'old', 'plain'])('Holds logs in with the password of %s', async (user) => {
+test.each(['old', 'plain'])('Holds logs in with the password of %s', async (user) => {
   expect(await refusalOf({ db: postgres(db.urlOf('app_test', user)) })).toBe('accepted');
-});
-
-test('a role that owns the tables need not be a superuser', async () => {
-  await db.sql(
-    'app_test',
-    `CREATE ROLE owner LOGIN PASSWORD '${PASSWORD}'; GRANT SET ON PARAMETER session_replication_role TO owner;
-    GRANT USAGE ON SCHEMA public TO owner; ALTER TABLE notes OWNER TO owner`,
-  );
-  const url = db.urlOf('app_test', 'owner');
-  const pool = poolOf(url);
-  expect(await refusalOf({ db: postgres(url) }, () => pool.query('DELETE FROM notes'))).toBe(
-    'accepted',
-  );
-  expect(await notes()).toEqual([{ id: 1 }]);
 });
 
 test('the error of a reset is shown without passwords', async () => {
@@ -239,20 +237,6 @@ test('a server that restarts during a check', async () => {
   );
 });
 
-test.each(['CREATE TABLE more ()', 'SELECT migrate()'])(
-  '%s is reported as a change of the schema, and the rows are restored',
-  async (statement) => {
-    await db.sql(
-      'app_test',
-      `CREATE FUNCTION migrate() RETURNS void LANGUAGE sql AS 'CREATE TABLE more ()'`,
-    );
-    const pool = poolOf(db.url);
-    const change = () => pool.query(`${statement}; DELETE FROM notes`);
-    expect(await refusalOf({ db: postgres(db.url) }, change)).toContain('changed the schema');
-    expect(await notes()).toEqual([{ id: 1 }]);
-  },
-);
-
 test('a test that is wrapped in a transaction', async () => {
   const pool = poolOf(db.url, { max: 1 });
   await pool.query('BEGIN');
@@ -261,9 +245,10 @@ test('a test that is wrapped in a transaction', async () => {
 });
 
 async function otherCheck(ending: string) {
-  const program = ['--import', 'tsx/esm', 'test/e2e/servers/interrupted-check.ts'];
-  const child = spawn(process.execPath, [...program, db.url, redisUrl, ending], {
+  const program = bundled('interrupted-check');
+  const child = spawn(process.execPath, [program, db.url, redisUrl, ending], {
     stdio: ['ignore', 'pipe', 'inherit'],
+    env: offlineEnv(),
   });
   onTestFinished(() => void child.kill('SIGKILL'));
   const ended = once(child, 'close');

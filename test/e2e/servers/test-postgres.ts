@@ -2,10 +2,13 @@ import { chmodSync, mkdtempSync, rmSync, writeFileSync } from 'node:fs';
 import { tmpdir } from 'node:os';
 import { join } from 'node:path';
 import pg from 'pg';
-import { freePort, postgres } from '../../support/servers.ts';
+import { freePort, postgres, postgresVersion } from '../../support/servers.ts';
 
 /** It has characters that a URL must encode. */
 export const PASSWORD = 'hush/hush@42';
+
+/** Before version 15, only a superuser may set `session_replication_role`, which Holds needs to restore the rows. */
+export const needsSuperuser = postgresVersion < 15;
 
 /** The method `md5` uses SCRAM unless the role's password is stored as MD5. */
 const ACCESS = `local all all trust
@@ -49,6 +52,12 @@ export async function testPostgres() {
     /** Replaces everything in `app_test`. */
     seed: (text: string) =>
       sql('app_test', `DROP SCHEMA public CASCADE; CREATE SCHEMA public; ${text}`),
+    /** Creates the role `owner`, which is no superuser, but has the right that Holds needs if the server can grant it. */
+    async createOwner() {
+      await sql('postgres', `CREATE ROLE owner LOGIN PASSWORD '${PASSWORD}'`);
+      if (!needsSuperuser)
+        await sql('postgres', 'GRANT SET ON PARAMETER session_replication_role TO owner');
+    },
     /** Every write uses up a transaction id, even one to a temporary table. */
     nextTransactionId: () =>
       sql('postgres', 'SELECT pg_snapshot_xmax(pg_current_snapshot())::text'),

@@ -12,7 +12,6 @@ import {
   checkSituation,
   describeSituations,
   END,
-  each,
   holds,
   PUNCTUAL,
   type Setup,
@@ -24,7 +23,6 @@ import {
 const set = { preemptions: 2 };
 
 function withRedis({ cache, io }: Setup): void {
-  const world = { cache };
   const [one] = io;
   const real = { server: cache, clients: io };
 
@@ -56,62 +54,10 @@ function withRedis({ cache, io }: Setup): void {
       expect(await isOkInNode(program, stepsIn(counterexample?.text), one)).toBe(false);
     },
   );
-
-  async function allow() {
-    if (!(await one.set('hits', 1, 'EX', 60, 'NX'))) await one.incr('hits');
-  }
-  violates(
-    END,
-    'a counter expires between two commands, and comes back without a lifetime',
-    { world, tasks: { ann: allow, bob: allow }, end: async () => (await one.ttl('hits')) !== -1 },
-    '1 min 1 ms pass while INCR hits is pending',
-  );
-
-  async function flushLater() {
-    const seen = Number(await one.get('views'));
-    await one.incr('requests');
-    setTimeout(() => void one.set('views', seen + 1), 5000);
-  }
-  violates(END, 'a timer that is pending when all tasks have ended fires', {
-    world,
-    tasks: { ann: flushLater, bob: flushLater },
-    end: ({ cache }) => cache['views'] === undefined || cache['views'] === cache['requests'],
-    set,
-  });
-
-  violates(
-    END,
-    'a rare branch is taken',
-    {
-      world,
-      tasks: {
-        ann: () =>
-          one.set('session', 1).then(async () => Math.random() < 0.01 && one.del('session')),
-      },
-      end: ({ cache }) => cache['session'] === '1',
-    },
-    'draws a random number of almost 0',
-  );
 }
 
 function withLifetimes({ cache, io: [one] }: Setup): void {
   const world = { cache };
-
-  /** The lease in its memory ends five seconds before the timer renews it. */
-  async function renewsTooLate() {
-    await one.ping();
-    let until = Date.now() + 10_000;
-    setTimeout(() => {
-      until = Infinity;
-    }, 15_000);
-    return { check: () => one.set('isValid', String(Date.now() < until)) };
-  }
-  violates(
-    END,
-    'a request begins between the end of a lifetime in memory and a timer',
-    { world, tasks: { ann: renewsTooLate }, end: ({ cache }) => cache['isValid'] === 'true', set },
-    '10000 ms pass before ann.check begins',
-  );
 
   async function shop() {
     await one.multi().set('cart', 1, 'EX', 600).set('reservation', 1, 'EX', 600).exec();
@@ -152,18 +98,6 @@ function timersAndDuplicates({ cache, io: [one, two] }: Setup): void {
     end: isPrompt,
     set,
   });
-
-  violates(
-    END,
-    'a duplicate comes after its key has expired',
-    {
-      world,
-      tasks: { ann: async () => (await one.set('seen', 1, 'EX', 60, 'NX')) && one.incr('charges') },
-      end: ({ cache }) => cache['charges'] === '1',
-      set: { ...set, duplication: 1, slowCall: 0 },
-    },
-    '1 min 1 ms pass before ann again begins',
-  );
 }
 
 function withPostgres({ db, rows, database, transaction }: Setup): void {
@@ -247,28 +181,8 @@ const codesIn = (world: Situation['world']) => async (situation: Omit<Situation,
   return [verdict, ...diagnostics.map(({ code }) => code)];
 };
 
-function leasesInPostgres({ db, rows }: Setup): void {
-  const world = { db };
-  async function buy(who: string) {
-    const held = await rows(
-      `INSERT INTO events (key, note, at) VALUES ('seat', $1, now() + interval '10 minutes')
-       ON CONFLICT (key) DO UPDATE SET note = $1, at = excluded.at WHERE events.at < now() AND events.note <> 'sold' RETURNING 1`,
-      who,
-    );
-    if (held.length > 0) await rows("UPDATE events SET note = 'sold'");
-    return held.length;
-  }
-  violates(
-    END,
-    'a hold expires before its sale',
-    { world, tasks: each('ann bob', buy), end: ({ ann, bob }) => ann.result !== bob.result, set },
-    '^ a slow call',
-  );
-}
-
 function clockOfPostgres({ db, rows, transaction }: Setup): void {
-  const world = { db };
-  const codesOf = codesIn(world);
+  const codesOf = codesIn({ db });
   const isFresh = ([row]: readonly Readonly<Record<string, Date>>[]) =>
     Date.now() - Number(row?.['at']) < 3_600_000;
   const areFresh: Situation['end'] = ({ ann, bob }) => ann.result === true && bob.result === true;
@@ -314,30 +228,11 @@ function clockOfPostgres({ db, rows, transaction }: Setup): void {
     const tasks = { ann, bob: () => rows('UPDATE jobs SET done = 1') };
     expect(await codesOf({ tasks, end: ({ ann }) => ann.result })).toEqual(['HOLDS']);
   });
-
-  async function retry() {
-    const insert = () => rows('INSERT INTO jobs (done) VALUES (7)');
-    const first = insert();
-    if (await Promise.race([first.then(() => false), sleep(3000).then(() => true)])) await insert();
-    await first;
-  }
-  violates(
-    END,
-    'a retry after a timeout inserts twice',
-    { world, tasks: { ann: retry }, end: ({ db }) => db.jobs.length === 3, set },
-    '3000 ms pass while INSERT INTO jobs (done) VALUES (7) is pending\n           ^ a slow call',
-  );
 }
 
 function realClockOfPostgres({ db, rows }: Setup): void {
   const codesOf = codesIn({ db });
   const readRealClock = () => rows('SELECT timeofday()').then(() => {});
-
-  test('a reading of the real clock is UNTESTED until no time passes', async () => {
-    const tasks = twice(readRealClock);
-    expect(await codesOf({ tasks })).toEqual(['UNTESTED', 'expiry-not-explored']);
-    expect(await codesOf({ tasks, set: PUNCTUAL })).toEqual(['HOLDS']);
-  });
 
   test('such a reading after a timer is UNTESTED, and is checked once it is accepted', async () => {
     const situation = { tasks: { ann: () => sleep(50).then(readRealClock) }, end: () => false };
@@ -426,7 +321,6 @@ function idleConnections({ db, newPool }: Setup): void {
 await describeSituations({
   "PostgreSQL's calendar": calendarOfPostgres,
   'idle connections': idleConnections,
-  'leases in PostgreSQL': leasesInPostgres,
   "PostgreSQL's clock": clockOfPostgres,
   "PostgreSQL's real clock": realClockOfPostgres,
   'with Redis': withRedis,

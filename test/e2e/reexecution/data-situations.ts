@@ -1,17 +1,7 @@
 // Verdicts that depend on data which is easily lost: in the view of a server, or in its restoration.
-import { afterAll, beforeEach, describe, test } from 'vitest';
+import { beforeAll } from 'vitest';
 import { invariant, keyDetails, serializable } from '../../../checker/index.ts';
-import { missingPostgres, missingRedis } from '../../support/servers.ts';
-import {
-  each,
-  holds,
-  type Setup,
-  sleep,
-  startServers,
-  type View,
-  type ViewProperty,
-  violates,
-} from './setup.ts';
+import { each, holds, type Setup, sleep, type View, type ViewProperty, violates } from './setup.ts';
 
 const property: ViewProperty = serializable();
 const serial = (world: Record<string, object>, run: Parameters<typeof each>[1]) => ({
@@ -21,22 +11,7 @@ const serial = (world: Record<string, object>, run: Parameters<typeof each>[1]) 
   set: { preemptions: 2 },
 });
 
-const missing = missingPostgres ?? missingRedis;
-
-if (missing === undefined) {
-  const setup = await startServers();
-  beforeEach(async () => {
-    await setup.seed();
-    await setup.rows(
-      `CREATE TABLE wallet (amount numeric, log jsonb); INSERT INTO wallet VALUES (0, '[]')`,
-    );
-    await setup.io[0].multi().flushdb().set('holds:test', 1).set('flags', Buffer.of(0x80)).exec();
-  });
-  afterAll(setup.stop);
-  for (const declare of [statistics, columns, keys]) describe(declare.name, () => declare(setup));
-} else test.skip(missing, () => {});
-
-function statistics({ db, transaction }: Setup): void {
+export function statistics({ db, transaction }: Setup): void {
   holds('serializable transactions on different rows, which the planner finds by their index', {
     world: { db },
     tasks: each('ann bob', (_, at) =>
@@ -50,7 +25,12 @@ function statistics({ db, transaction }: Setup): void {
   });
 }
 
-function columns({ db, rows }: Setup): void {
+export function exactColumns({ db, rows }: Setup): void {
+  beforeAll(async () => {
+    await rows(`CREATE TABLE wallet AS SELECT 0::numeric AS amount, '[]'::jsonb AS log`);
+    return () => rows('DROP TABLE wallet');
+  });
+
   const AMOUNTS = [
     '1234567890123456789',
     '1234567890123456800',
@@ -99,7 +79,12 @@ function columns({ db, rows }: Setup): void {
   );
 }
 
-function keys({ cache, io }: Setup): void {
+export function exactKeys({ cache, io }: Setup): void {
+  beforeAll(async () => {
+    await io[0].set('flags', Buffer.of(0x80));
+    return () => io[0].del('flags');
+  });
+
   violates(
     property.name,
     'a lost increment of a score',

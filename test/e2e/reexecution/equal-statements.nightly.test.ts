@@ -77,18 +77,14 @@ function orders(setup: Setup): void {
   }
 
   for (const [name, connect] of Object.entries(clientsOf(setup)))
-    for (const ids of [
-      [1, 2, 3],
-      [1, 2, 3, 4],
-    ])
-      test(`${ids.length} requests with ${name}`, {
-        tags: ids.length > 3 ? ['full'] : [],
-      }, async () => {
-        const client = connect();
-        onTestFinished(async () => void (await client.end()));
-        if (name.includes('Redis')) await load(client, [1, 2, 3, 4]);
-        expect(await ordersOf(() => load(client, ids))).toEqual(permutations(ids));
-      });
+    test(`requests with ${name}`, async () => {
+      const client = connect();
+      onTestFinished(async () => void (await client.end()));
+      if (name.includes('Redis')) await load(client, [1, 2, 3, 4]);
+      // Four requests take four times as long, so one client stands for the others.
+      const ids = name === 'pg' ? [1, 2, 3, 4] : [1, 2, 3];
+      expect(await ordersOf(() => load(client, ids))).toEqual(permutations(ids));
+    });
 
   test('a pool that the task creates', async () => {
     async function ann() {

@@ -2,14 +2,7 @@
 
 import { createHash } from 'node:crypto';
 import { describe, expect, test } from 'vitest';
-import {
-  checkSituation,
-  describeSituations,
-  PUNCTUAL,
-  type Setup,
-  type Situation,
-  sleep,
-} from './setup.ts';
+import { checkSituation, PUNCTUAL, type Setup, type Situation, sleep } from './setup.ts';
 
 const hashOf = (source: string) => createHash('sha1').update(source).digest('hex');
 
@@ -28,7 +21,7 @@ async function summaryOf(situation: Situation) {
   return { verdict, states, warnings: warnings.map(({ subject }) => subject) };
 }
 
-function scripts({ cache, io: [client], store }: Setup): void {
+export function scripts({ cache, io: [client], store }: Setup): void {
   const world = { cache };
   const byHashFirst = (source: string) => () =>
     client.evalsha(hashOf(source), 0).catch((error) => {
@@ -103,5 +96,3 @@ function scripts({ cache, io: [client], store }: Setup): void {
     expect(await summaryOf({ world, tasks: { ann } })).toMatchObject({ verdict: 'HOLDS' });
   });
 }
-
-await describeSituations({ scripts });

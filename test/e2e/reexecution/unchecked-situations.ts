@@ -15,8 +15,8 @@ import { warningsOf } from '../../../checker/search/engine/diagnostic.ts';
 import {
   added,
   checkSituation,
-  describeSituations,
   each,
+  PUNCTUAL,
   type Setup,
   type Situation,
   type ViewProperty,
@@ -33,7 +33,7 @@ function gives(expected: readonly string[], name: string, situation: Situation):
   });
 }
 
-function orders({ db, cache, rows, io }: Setup): void {
+export function repliesToRequests({ db, cache, rows, io }: Setup): void {
   const increment = async () => void (await rows(INCREMENT));
   gives(['holds'], 'two requests of a server send the same statement', {
     world: { db },
@@ -76,7 +76,7 @@ function orders({ db, cache, rows, io }: Setup): void {
     expect(result.outcome).toBe('holds');
   });
 
-  test('slow replies add few executions', { tags: ['full'] }, async () => {
+  test('slow replies add few executions', async () => {
     const read = (table: string) => async () => {
       for (const columns of ['count(*)', '*', '1']) await rows(`SELECT ${columns} FROM ${table}`);
     };
@@ -91,7 +91,7 @@ function orders({ db, cache, rows, io }: Setup): void {
   });
 }
 
-function endings({ db, rows, newPool }: Setup): void {
+export function endings({ db, rows, newPool }: Setup): void {
   const increment = () => rows(INCREMENT);
   test('no query fails without a fault, even if a witness is reached', async () => {
     const pool = newPool();
@@ -116,7 +116,7 @@ function endings({ db, rows, newPool }: Setup): void {
         reachable('ann is first', ({ ann, bob }) => ann.at === 'done' && bob.at !== 'done'),
       ],
       end: (view) => view.db.events.length === 1,
-      set: { preemptions: 2 },
+      set: { ...PUNCTUAL, preemptions: 2 },
     });
     expect([outcome, errors]).toEqual(['holds', []]);
   });
@@ -143,7 +143,7 @@ function endings({ db, rows, newPool }: Setup): void {
   });
 }
 
-function caches({ db, cache, rows, io }: Setup): void {
+export function warmCaches({ db, cache, rows, io }: Setup): void {
   /** Tasks that call `fill` only until it has succeeded once. */
   function cached(fill: () => Promise<unknown>) {
     let isFilled = false;
@@ -204,7 +204,7 @@ function caches({ db, cache, rows, io }: Setup): void {
   });
 }
 
-function timers({ db, rows }: Setup): void {
+export function pendingTimers({ db, rows }: Setup): void {
   const after = (start: () => unknown) => ({
     world: { db },
     tasks: { ann: () => rows(INCREMENT).then(async () => void (await start())) },
@@ -240,7 +240,7 @@ function timers({ db, rows }: Setup): void {
   });
 }
 
-function invalidStatements({ db, cache, rows, transaction, io, newPool }: Setup): void {
+export function invalidStatements({ db, cache, rows, transaction, io, newPool }: Setup): void {
   const catching = (work: () => Promise<unknown>) => ({
     world: { db, cache },
     tasks: { ann: () => work().catch(() => 500) },
@@ -299,13 +299,14 @@ function invalidStatements({ db, cache, rows, transaction, io, newPool }: Setup)
   });
 }
 
-function properties({ db, cache, rows, io }: Setup): void {
+export function weakProperties({ db, cache, rows, io }: Setup): void {
   const racy = {
     world: { db, cache },
     tasks: each('ann bob', async () => {
       if ((await rows('SELECT FROM events')).length === 0)
         await rows('INSERT INTO events DEFAULT VALUES');
     }),
+    set: { ...PUNCTUAL, preemptions: 1 },
   };
   const unknown = (name: string) => ['holds', `unknown-field: ${name} in all is well`];
   /** The types would not allow these reads. */
@@ -376,12 +377,3 @@ function properties({ db, cache, rows, io }: Setup): void {
     end: (view) => assert.deepEqual(structuredClone(view.db.jobs[0]), { id: 1, done: 0 }),
   });
 }
-
-await describeSituations({
-  'the requests of a server': orders,
-  'the end of a task': endings,
-  'a cache that the warm-up fills': caches,
-  'a timer that is pending at the end': timers,
-  'a caught error of an invalid statement': invalidStatements,
-  'a property that tests less than it seems to': properties,
-});

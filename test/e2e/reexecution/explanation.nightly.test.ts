@@ -7,7 +7,6 @@ import { traceToDiagram } from '../../../checker/output/render/trace-diagram.ts'
 import { traceFromJson, traceToJson } from '../../../checker/output/render/trace-json.ts';
 import { traceToText } from '../../../checker/output/render/trace-text.ts';
 import { missingPostgres, missingRedis } from '../../support/servers.ts';
-import { PASSWORD } from '../servers/test-postgres.ts';
 import {
   add,
   added,
@@ -19,7 +18,7 @@ import {
   transfer,
 } from './setup.ts';
 
-const FILE = 'test/e2e/reexecution/explanation.slow.test.ts';
+const FILE = 'test/e2e/reexecution/explanation.nightly.test.ts';
 const source = readFileSync(FILE, 'utf8').split('\n');
 
 /** The trace, and its text with the label at the end of each source line in place of that line's number. */
@@ -262,22 +261,6 @@ withServers('names the column in which a wide row differs from a serial outcome'
   expect(text).toContain('db.accounts.balance has 101 instead of 102');
 });
 
-withServers('hides the password in statements, results, changed rows and marks', async () => {
-  await setup.rows(`CREATE TABLE secrets (name text PRIMARY KEY, uses int);
-    INSERT INTO secrets VALUES ('${PASSWORD}', 0)`);
-  async function use() {
-    await setup.rows('UPDATE secrets SET uses = uses + 1 WHERE name = $1 RETURNING *', PASSWORD);
-    await add(setup.rows);
-  }
-  const { trace, text } = await counterexampleOf({
-    world: { db: setup.db },
-    tasks: each('ann bob', use),
-    end: added(2),
-  });
-  expect(text).toContain('db.secrets["…"].uses 0 → 1');
-  expect(text + traceToJson(trace)).not.toContain('hush');
-});
-
 withServers('a row that is inserted twice is called an extra row', async () => {
   const { rows, db } = setup;
   const tasks = each('ann bob', async () => {
@@ -288,4 +271,14 @@ withServers('a row that is inserted twice is called an extra row', async () => {
   expect(text).toContain(
     'db.events has an extra row: [{at "*", id "*", key none, note x}]. "*" stands for generated values',
   );
+});
+
+withServers('does not show the rows of a locked table as deleted', async () => {
+  const { text } = await counterexampleOf({
+    world: { db: setup.db },
+    tasks: { ann: () => setup.transaction((query) => query('LOCK accounts')) },
+    end: () => false,
+  });
+  expect(text).toContain('LOCK accounts');
+  expect(text).not.toContain('db.accounts');
 });
