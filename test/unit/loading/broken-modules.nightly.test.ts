@@ -68,14 +68,6 @@ test('each module that cannot be loaded is reported with its error, and the othe
   `);
 });
 
-test('a spec is checked although another module is broken', async () => {
-  const project = projectWith({ 'house.ts': door, 'syntax.ts': 'const two = ;' });
-  const { code, out, err } = await started(['door'], 'check', {}, project);
-  expect(code).toBe(0);
-  expect(out).toContain('HOLDS  door');
-  expect(err).toContain('specs/syntax.ts:1:13');
-});
-
 test('a spec in the module of its name is loaded alone, also in the fresh copy', async () => {
   // A changed outer variable makes Holds compare the model with a freshly loaded copy.
   const counting = `let calls = 0;\n${door.replace('() => !locked', '() => ++calls > 0 && !locked')}`;

@@ -26,7 +26,7 @@ test("the command checks the README's example, and a second file that ends in .T
   expect(out.match(/(?<=HOLDS {2})\w+/g)).toEqual(['election', 'door']);
 });
 
-test('a tsx script checks a spec of the catalogue', { tags: ['full'] }, async () => {
+test('a tsx script checks a spec of the catalogue', async () => {
   const script = join(folder, 'script.ts');
   writeFileSync(
     script,

@@ -24,9 +24,7 @@ test('the replay of a graph loads the module that its trace names', async () => 
   expect(await started([graph], 'replay', {}, project)).toMatchObject({ code: 0 });
 });
 
-test('the time beside a verdict counts from the start of the process, or from the previous verdict', {
-  tags: ['full'],
-}, async () => {
+test('the time beside a verdict counts from the start of the process, or from the previous verdict', async () => {
   const project = projectWith({
     'two.ts': `import { lockServerSpec } from ${JSON.stringify(resolve('specs/lock-server.ts'))};
       export const [first, second] = ['a', 'b'].map((name) => ({ ...lockServerSpec, name }));
