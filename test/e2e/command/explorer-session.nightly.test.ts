@@ -1,9 +1,8 @@
-import { once } from 'node:events';
 import { mkdtempSync, readFileSync, writeFileSync } from 'node:fs';
-import { createServer } from 'node:net';
 import { join, resolve } from 'node:path';
 import type { Browser, Page } from 'playwright-core';
 import { afterAll, beforeAll, expect, test, vi } from 'vitest';
+import { freePort } from '../../support/servers.ts';
 import { folder, started } from '../../unit/commands/cli/started.ts';
 import {
   chromiumPath,
@@ -41,14 +40,6 @@ export const echoSpec = spec(echo, { about: 'an echo', properties: [invariant('i
 
 /** Three rounds of `ask`, two deliveries and `rest`. */
 const WALK = `#spec=echo&walk=${Array(12).fill(0).join('.')}`;
-
-async function freePort(): Promise<number> {
-  const server = createServer().listen(0, '127.0.0.1');
-  await once(server, 'listening');
-  const address = server.address();
-  await once(server.close(), 'close');
-  return typeof address === 'object' && address !== null ? address.port : 0;
-}
 
 // The tests share one page, and each continues where the one before has left it.
 const inBrowser = test.skipIf(chromiumPath === undefined);

@@ -33,7 +33,6 @@ test('a search whose heap is full ends with a report', { timeout: 240_000 }, asy
 });
 
 test('a heap that fills too fast for a report still has its limit named', {
-  tags: ['full'],
   timeout: 240_000,
 }, async () => {
   const pages = programOf(

@@ -1,6 +1,7 @@
 import fc from 'fast-check';
 import { afterAll, beforeAll, describe, expect, test } from 'vitest';
 import { FakeTable } from '../../../checker/index.ts';
+import { SEED } from '../../support/samples.ts';
 import { type Item, missingPrisma, type RealPrisma, realPrisma } from './prisma/real-prisma.ts';
 import { statement } from './prisma/statements.ts';
 import { fakeOutcomes, type Party, realOutcomes, WORKS } from './prisma/transactions.ts';
@@ -11,17 +12,11 @@ const PAIRS = NAMES.flatMap((one, at) => NAMES.slice(at).map((other) => [one, ot
 /** Pairs that show the anomalies of each level. */
 const CLASSICS = ['read, write', 'write both', 'write skew', 'read or create', 'clear, create'];
 
-/** `HOLDS_PAIRS=all` compares every pair at every level, which takes a few minutes. */
-const pairs = (seedOffset: number) =>
-  process.env['HOLDS_PAIRS'] === 'all'
-    ? PAIRS
-    : [
-        ...CLASSICS.map((name) => [name, name] as const),
-        ...fc.sample(fc.constantFrom(...PAIRS), {
-          numRuns: 6,
-          seed: (fc.readConfigureGlobal().seed ?? 0) + seedOffset,
-        }),
-      ];
+/** Comparing every pair at every level would take minutes, so each seed has some others. */
+const pairs = (seedOffset: number) => [
+  ...CLASSICS.map((name) => [name, name] as const),
+  ...fc.sample(fc.constantFrom(...PAIRS), { numRuns: 6, seed: SEED + seedOffset }),
+];
 
 let real: RealPrisma;
 beforeAll(async () => {
@@ -60,7 +55,7 @@ describe.skipIf(missingPrisma)('fakePrisma, compared with Prisma on PostgreSQL',
         for (const one of [...statements, ['findMany', {}] as const])
           expect(await resultOf(fake, one)).toEqual(await resultOf(real.client.item, one));
       }),
-      { numRuns: process.env['HOLDS_PAIRS'] === 'all' ? 600 : 60 },
+      { numRuns: 60 },
     );
   });
 

@@ -2,6 +2,7 @@ import fc from 'fast-check';
 import { Redis } from 'ioredis';
 import { afterAll, expect, onTestFinished, test } from 'vitest';
 import { FakeRedis } from '../../../checker/index.ts';
+import { runs } from '../../support/samples.ts';
 import { endServers, missingRedis, redisServer } from '../../support/servers.ts';
 
 afterAll(endServers);
@@ -133,7 +134,7 @@ test.skipIf(missingRedis)('FakeRedis replies to random commands as Redis does', 
           expect(await replyOf(fake)).toEqual(await replyOf(real));
         }
       }),
-      { numRuns: 300 },
+      { numRuns: runs(300) },
     );
   } finally {
     real.disconnect();

@@ -1,4 +1,4 @@
-/** Compares the API reference with the exports and their doc comments. `docs.slow.test.ts` compiles and runs its examples. */
+/** Compares the API reference with the exports and their doc comments. `examples.nightly.test.ts` compiles and runs its examples. */
 import { readFileSync } from 'node:fs';
 import { basename, dirname, join, resolve } from 'node:path';
 import { describe, expect, test } from 'vitest';

@@ -17,7 +17,7 @@ test('the manual shows the diagram of the payment as Holds draws it', async () =
   );
 });
 
-test('the README shows the graph that its command draws', { tags: ['full'] }, async () => {
+test('the README shows the graph that its command draws', async () => {
   const [, trace = ''] = /replay -- (\S+) --output dot=/.exec(pages.get('README.md') ?? '') ?? [];
   const file = join(project, 'readme.svg');
   expect(await started([trace, '--output', `dot=${file}`], 'replay')).toMatchObject({ code: 0 });
@@ -36,7 +36,7 @@ const DEBUGGER = `data:text/javascript,
   session.on('Debugger.paused', ({ params: { callFrames: [{ callFrameId }] } }) =>
     session.post('Debugger.evaluateOnCallFrame', { callFrameId, expression: 'console.log(JSON.stringify(me))' }));`;
 
-test('a debugger stops in the handler of step 5', { tags: ['full'] }, () => {
+test('a debugger stops in the handler of step 5', () => {
   const args = ['--import', 'tsx', '--import', DEBUGGER, 'debug.ts'];
   const out = execFileSync(process.execPath, args, { cwd: project, encoding: 'utf8' });
   expect([...new Set(out.trim().split('\n'))]).toEqual(['{"charges":1,"seen":false}', 'VIOLATED']);

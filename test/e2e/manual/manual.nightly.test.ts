@@ -1,5 +1,5 @@
 /**
- * Runs the commands of the manual in a shell, in a fresh clone and in a project that was set up from it. `docs.slow.test.ts` compares their
+ * Runs the commands of the manual in a shell, in a fresh clone and in a project that was set up from it. `examples.nightly.test.ts` compares their
  * output with the pages.
  */
 import { execFileSync, spawn } from 'node:child_process';
@@ -16,7 +16,6 @@ import { basename, dirname, join } from 'node:path';
 import { beforeAll, expect, test } from 'vitest';
 import {
   type Command,
-  claims,
   firstFiles,
   follow,
   isStrictPass,
@@ -149,7 +148,7 @@ function commitAll(project: string): void {
 
 async function expectToRun(command: Command, project: string): Promise<void> {
   const { isInProse } = command;
-  // Unlike in `docs.slow.test.ts`, this includes the warnings of branch coverage.
+  // Unlike in `examples.nightly.test.ts`, this includes the warnings of branch coverage.
   const line = isStrictPass(command) ? withOption(command.line, '--strict') : command.line;
   if (line === 'npx holds init') rmSync(join(project, 'specs/lock-server.ts'));
   // `npm ci` would follow the link, and delete the packages that the readers of all pages share.
@@ -176,14 +175,6 @@ for (const [page, text] of pages) {
     });
   }
 }
-
-test.each(claims)(
-  'counterexamples/textbook-claims-checked.md: $command',
-  async ({ command, link }) => {
-    const { code, out, err } = await ran(`npm run check -- ${command}`, clone);
-    expect(code, out + err).toBe(link === undefined ? 0 : 1);
-  },
-);
 
 test('the report on Raft has the lines that the README quotes, and fits in 40 lines', async () => {
   const { out } = await ran('npm run --silent check raft', clone);

@@ -1,9 +1,17 @@
 /** Importing this module makes a test file begin with `npm run init`, and remove its projects at the end. */
 
-import { spawnSync } from 'node:child_process';
-import { mkdirSync, mkdtempSync, readFileSync, rmSync, writeFileSync } from 'node:fs';
+import { execFileSync, spawnSync } from 'node:child_process';
+import {
+  mkdirSync,
+  mkdtempSync,
+  readdirSync,
+  readFileSync,
+  rmSync,
+  symlinkSync,
+  writeFileSync,
+} from 'node:fs';
 import { tmpdir } from 'node:os';
-import { dirname, join } from 'node:path';
+import { dirname, join, resolve } from 'node:path';
 import { afterAll, beforeAll } from 'vitest';
 
 /** The projects of users, outside of the repository. */
@@ -58,4 +66,13 @@ export const FIRST = join(folder, 'new/first');
 export const PACKED = join(FIRST, `holds-${version}.tgz`);
 export const installed = join(FIRST, 'node_modules/holds');
 
-beforeAll(() => void done(process.cwd(), `npm run init -- ${FIRST}`), 600_000);
+/** `npm run init` rebuilds an outdated `dist/`, which other tests are importing, so it runs in a copy of the clone. */
+export const CLONE = join(folder, 'holds');
+
+beforeAll(() => {
+  mkdirSync(CLONE);
+  const names = readdirSync('.').filter((name) => !['.git', 'node_modules', 'test'].includes(name));
+  execFileSync('cp', ['-R', ...names, CLONE]);
+  symlinkSync(resolve('node_modules'), join(CLONE, 'node_modules'));
+  done(CLONE, `npm run init -- ${FIRST}`);
+}, 600_000);

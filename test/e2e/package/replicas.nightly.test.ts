@@ -2,6 +2,7 @@ import { mkdtempSync, readFileSync, rmSync, symlinkSync } from 'node:fs';
 import { join } from 'node:path';
 import { afterAll, beforeAll, expect, test } from 'vitest';
 import { pages, write } from '../../support/pages.ts';
+import { SEED } from '../../support/samples.ts';
 import { started } from '../../unit/commands/cli/started.ts';
 import { expectWellTyped, installedPackages } from './harnesses.ts';
 
@@ -34,7 +35,7 @@ beforeAll(() => {
 });
 afterAll(() => rmSync(folder, { recursive: true, force: true }));
 
-/** This search takes as long as most others together. */
+/** This search takes as long as most others together, so only one seed in eight runs it. */
 const STALLED: [string, string] = [
   'automerge-2.mts --set edits=2 --set values=7',
   ': 10 steps.*"the documents agree when the network is quiet" fails',
@@ -45,7 +46,7 @@ test.each<[string, string]>([
   ['yjs.mts --variant reordered', ': 5 steps.*"no key disappears" fails'],
   ['automerge.mts', '41 distinct states.*HOLDS  automerge, within'],
   ['automerge.mts --variant lost-message', '"the exchange ends" fails'],
-  ...(process.env['HOLDS_THOROUGH'] ? [STALLED] : []),
+  ...(SEED % 8 === 0 ? [STALLED] : []),
   ['ot.mts --set edits=1', '313 distinct states.*HOLDS  ot'],
   ['ot.mts --variant reconnects --set edits=1', ': 4 steps.*"no letter appears twice" fails'],
 ])('%s', async (line, report) => {

@@ -9,16 +9,17 @@ import {
   writeFileSync,
 } from 'node:fs';
 import { dirname, join, resolve } from 'node:path';
+import { pathToFileURL } from 'node:url';
 import { gzipSync } from 'node:zlib';
-import { expect, test } from 'vitest';
-import { ended, folder, offlineEnv } from '../cli/started.ts';
+import { expect, test, vi } from 'vitest';
+import { ended, folder } from '../cli/started.ts';
 
 /** The parts of an installed package that the command needs, with an example. */
 const installed = mkdtempSync(join(folder, 'holds-'));
 cpSync('package.json', join(installed, 'package.json'));
 for (const part of ['commands/init', 'loading'])
   cpSync(`checker/${part}`, join(installed, 'dist', part), { recursive: true });
-symlinkSync(resolve('node_modules'), join(installed, 'node_modules'));
+symlinkSync(resolve('node_modules'), join(installed, 'node_modules'), 'junction');
 const EXAMPLES = {
   'models/lock-server.ts': 'export const lockServer = 1;\n',
   'specs/lock-server.ts':
@@ -38,18 +39,41 @@ function write(place: string, files: Readonly<Record<string, string | Buffer>>):
   }
 }
 
-const INIT = `import(${JSON.stringify(join(installed, 'dist/commands/init/init.mjs'))})`;
+const INIT = pathToFileURL(join(installed, 'dist/commands/init/init.mjs')).href;
+const command = await import(INIT);
+
+/** Runs the command in this process, because a new one would take ten times as long as the command. */
+function ranIn(project: string, args: readonly string[]) {
+  const home = process.cwd();
+  const said = { out: '', err: '' };
+  const spies = (
+    [
+      ['out', process.stdout],
+      ['err', process.stderr],
+    ] as const
+  ).flatMap(([name, stream]) => [
+    vi.spyOn(stream, 'on').mockReturnThis(),
+    vi.spyOn(stream, 'write').mockImplementation((text) => {
+      said[name] += text;
+      return true;
+    }),
+  ]);
+  try {
+    process.chdir(project);
+    command.init(args);
+    return { code: process.exitCode ?? 0, ...said };
+  } finally {
+    process.exitCode = undefined;
+    process.chdir(home);
+    for (const spy of spies) spy.mockRestore();
+  }
+}
 
 /** Runs `holds init` in a project with some files. */
 function init(files: Readonly<Record<string, string | Buffer>>, ...args: readonly string[]) {
   const project = join(mkdtempSync(join(folder, 'project-')), 'app');
   write(project, files);
-  const again = () => {
-    const code = `${INIT}.then(({ init }) => init(${JSON.stringify(args)}))`;
-    const options = { cwd: project, env: offlineEnv(), encoding: 'utf8' } as const;
-    const { status, stdout, stderr } = spawnSync(process.execPath, ['-e', code], options);
-    return { code: status, out: stdout, err: stderr };
-  };
+  const again = () => ranIn(project, args);
   const read = (path: string) => readFileSync(join(project, path), 'utf8');
   const names = () =>
     readdirSync(project, { recursive: true, encoding: 'utf8' })
@@ -291,7 +315,11 @@ test('an edited model is kept, and its missing spec is written', () => {
 
 test('init finishes quietly if nobody reads its output', async () => {
   const cwd = mkdtempSync(join(folder, 'project-'));
-  const child = spawn(process.execPath, ['-e', `${INIT}.then(({ init }) => init([]))`], { cwd });
+  const child = spawn(
+    process.execPath,
+    ['-e', `import(${JSON.stringify(INIT)}).then(({ init }) => init([]))`],
+    { cwd },
+  );
   child.stdout.destroy();
   expect(await ended(child)).toMatchObject({ code: 0, err: '' });
   expect(readdirSync(join(cwd, 'specs'))).toContain('lock-server.ts');

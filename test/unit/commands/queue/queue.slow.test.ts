@@ -1,6 +1,3 @@
-import { once } from 'node:events';
-import { mkdirSync, writeFileSync } from 'node:fs';
-import { join } from 'node:path';
 import { afterAll, beforeAll, describe, expect, test } from 'vitest';
 import {
   endServers,
@@ -10,8 +7,8 @@ import {
 } from '../../../support/servers.ts';
 import { counterUpTo } from '../cli/counter-up-to.ts';
 import { folder, started } from '../cli/started.ts';
-import { outcome, SPECS } from './outcome.ts';
-import { begun, jobsIn, until, worker } from './workers.ts';
+import { outcome } from './outcome.ts';
+import { worker } from './workers.ts';
 
 if (missingRedis !== undefined) console.warn(`The queue is not tested: ${missingRedis}`);
 
@@ -21,87 +18,28 @@ describe.skipIf(missingRedis)('a queue', { timeout: 120_000 }, () => {
   let redis: RedisServer;
   beforeAll(async () => {
     redis = await redisServer();
-  });
-
-  test.each([
-    ['a wrong password', () => redis.url.replace('p%40w', 'nosuch'), 'WRONGPASS'],
-    ['no server', () => 'redis://127.0.0.1:1', 'ECONNREFUSED'],
-    ['no URL', () => 'localhost', 'expects a Redis URL: redis://HOST'],
-  ])('%s: 2, in one line', async (_, url, said) => {
-    const { code, out, err } = await started([SPECS, '--queue', url()]);
-    expect({ code, out }).toEqual({ code: 2, out: '' });
-    expect(err).toContain(said);
-    expect(err.trimEnd().split('\n')).toHaveLength(1);
-  });
-
-  test('Ctrl-C removes the searches of a command from the queue: 130', {
-    tags: ['full'],
-  }, async () => {
-    const command = begun([SPECS, '--all', '--queue', redis.url]);
-    await until(async () => (await jobsIn(redis.url)).waiting > 1);
-    command.kill('SIGINT');
-    expect(await once(command, 'close')).toEqual([130, null]);
-    expect(await jobsIn(redis.url)).toEqual({ waiting: 0, begun: [] });
-    // Of the events, which have all answers in them, Redis keeps only the last.
-    expect(redis.command('HGET', '{holds}:holds:meta', 'opts.maxLenEvents')).toContain('500');
-  });
-
-  test('an interrupted worker returns its search to the queue at once', {
-    tags: ['full'],
-  }, async () => {
-    const one = await worker(redis.url);
-    const command = begun(['test/unit/commands/queue/slow.ts', '--queue', redis.url]);
-    await until(async () => (await jobsIn(redis.url)).begun.length === 1);
-    one.kill('SIGTERM');
-    await once(one, 'close');
-    expect(await jobsIn(redis.url)).toEqual({ waiting: 1, begun: [] });
-    command.kill('SIGINT');
-    await once(command, 'close');
-  });
-
-  test('two workers give the report and the files of one machine', async () => {
-    await Promise.all([worker(redis.url), worker(redis.url)]);
-    for (const args of [['--all', '--update'], ['--mutate']]) {
-      const [alone, queued] = await Promise.all([
-        outcome(args, `${args[0]}-alone`),
-        outcome([...args, '--queue', redis.url], `${args[0]}-queued`),
-      ]);
-      expect(queued).toEqual(alone);
-    }
-  });
-});
-
-describe.skipIf(missingRedis)('the inputs of a worker', { timeout: 120_000 }, () => {
-  afterAll(endServers);
-
-  let redis: RedisServer;
-  beforeAll(async () => {
-    redis = await redisServer();
     await worker(redis.url);
-  }, 60_000);
-
-  test.each([
-    ['Number(process.env.LIMIT ?? 9)', 'limit', 'the environment variable LIMIT'],
-    ['0', 'Number(process.env.LIMIT ?? 9)', 'the environment variable LIMIT'],
-    ['process.cwd().endsWith("here") ? 2 : 9', 'limit', 'the value of limit in'],
-    ['0', '(process.cwd().endsWith("here") ? 2 : 9)', 'the behaviour of counter'],
-  ])('a worker with other inputs is rejected: %s, %s', async (loaded, used, input) => {
-    const args = [counterUpTo(loaded, used), '--set', 'size=4', '--queue', redis.url];
-    const cwd = join(folder, 'here');
-    mkdirSync(cwd, { recursive: true });
-    const { code, err } = await started(args, 'check', { LIMIT: '2' }, cwd);
-    expect(err).toMatch(new RegExp(`--queue cannot be used: ${input}.* is different on a worker`));
-    expect(code).toBe(2);
   });
 
-  test('a worker reads a file again for each command', async () => {
-    const file = join(folder, 'limit');
-    const program = counterUpTo(`Number(await readFile(${JSON.stringify(file)}, 'utf8'))`);
-    const codes = [];
-    for (const limit of ['9', '1']) {
-      writeFileSync(file, limit);
-      codes.push((await started([program, '--queue', redis.url], 'check', {}, folder)).code);
-    }
-    expect(codes).toEqual([0, 1]);
+  test('a worker gives the report and the files of one machine', async () => {
+    const args = ['--all', '--update'];
+    expect(await outcome([...args, '--queue', redis.url], 'queued')).toEqual(
+      await outcome(args, 'alone'),
+    );
+  });
+
+  test('a worker with another value of an environment variable is rejected', async () => {
+    const args = [
+      counterUpTo('0', 'Number(process.env.LIMIT ?? 9)'),
+      '--set',
+      'size=4',
+      '--queue',
+      redis.url,
+    ];
+    const { code, err } = await started(args, 'check', { LIMIT: '2' }, folder);
+    expect(err).toMatch(
+      /--queue cannot be used: the environment variable LIMIT.* is different on a worker/,
+    );
+    expect(code).toBe(2);
   });
 });

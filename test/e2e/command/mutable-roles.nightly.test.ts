@@ -70,16 +70,12 @@ const node = mutableRole({
 test.each([
   ['in workers', ['--workers', '2'], 16 + 64],
   ['on disk', ['--scope', 'crashing', '--disk', 'states'], 64],
-])(
-  'classes survive a fresh copy of the program, %s',
-  { tags: ['full'] },
-  async (_, options, states) => {
-    const { code, out, err } = await checked(CACHING, '--format', 'json', ...options);
-    expect(code, err).toBe(0);
-    expect(JSON.parse(out)).toMatchObject({ outcome: 'holds', states });
-    expect(out).toContain('hidden-state');
-  },
-);
+])('classes survive a fresh copy of the program, %s', async (_, options, states) => {
+  const { code, out, err } = await checked(CACHING, '--format', 'json', ...options);
+  expect(code, err).toBe(0);
+  expect(JSON.parse(out)).toMatchObject({ outcome: 'holds', states });
+  expect(out).toContain('hidden-state');
+});
 
 test('a counter in a package makes a replayed role impure, and the error names freshModules', async () => {
   const ids = join(folder, 'node_modules', 'ids');
