@@ -52,7 +52,7 @@ describe.each(BROKEN)('%s', (_, program, budget) => {
     expect(await verdictsOf(program, true)).toEqual(['VIOLATED', 'HOLDS']);
   });
 
-  // test/e2e/reexecution/late-starts.slow.test.ts runs the others.
+  // test/e2e/reexecution/late-starts.nightly.test.ts runs the others.
   test.skipIf(program.usesRedis)('the counterexample happens in plain Node.js', async () => {
     const { counterexample } = await checkProgram(program, { isFixed: false });
     expect(await isOkInNode(program, stepsIn(counterexample?.text))).toBe(false);
