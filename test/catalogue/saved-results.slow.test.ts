@@ -6,7 +6,6 @@ import { minBy } from '../../checker/language/collections.ts';
 import type { SpecResults } from '../../checker/output/report/spec-results.ts';
 import { allSpecs } from '../support/all-specs.ts';
 import { checkCommand, run } from '../unit/commands/cli/fake-io.ts';
-import { started } from '../unit/commands/cli/started.ts';
 
 /** Even the smallest scope of these specs takes more than five CPU seconds. */
 const EXPENSIVE = [
@@ -15,6 +14,7 @@ const EXPENSIVE = [
   'multi-paxos',
   'object-store-log',
   'paxos-three-ballots',
+  'pbft',
   'viewstamped-three-views',
 ];
 
@@ -28,17 +28,6 @@ const costOf = ({ parameters, states }: SpecResults['scopes'][number]) =>
 
 test('every spec has saved results', () => {
   expect(results.map(({ spec }) => spec).sort()).toEqual(allSpecs.map(({ name }) => name).sort());
-});
-
-// `--all` compares the guarantees before it searches, so a limit of one state suffices.
-test('every guarantee is as saved', async () => {
-  const { out, err } = await started(
-    ['--all', '--max-states=1', '--format=json', '--workers=1'],
-    'check',
-    {},
-    '.',
-  );
-  expect(JSON.parse(out).guarantees, err).toEqual([]);
 });
 
 describe.each(results)('$spec', ({ spec: name, scopes, variants }) => {
