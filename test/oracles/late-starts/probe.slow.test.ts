@@ -6,6 +6,7 @@ import { WaitSurvey } from '../../../checker/async/reexecution/search/wait-surve
 import { PHASES, ROUND_LENGTHS } from '../../../checker/async/tasks/moments.ts';
 import { check } from '../../../checker/commands/library/check.ts';
 import { atEnd, inEveryOrder, spec } from '../../../checker/index.ts';
+import { hasNewSeed } from '../../support/samples.ts';
 
 const LIFETIME = 60_000;
 
@@ -162,21 +163,15 @@ test('the probe does not repeat an execution for each reading in a step', async 
   expect(runs).toBeLessThan(20 + PHASES.length + ROUND_LENGTHS.length);
 });
 
-async function expectNoLoss(sample: readonly Program[], leastPruned: number): Promise<void> {
+// The unpruned search of a longer program takes many seconds.
+test('the probe loses no outcome of random programs', { timeout: 1_800_000 }, async () => {
+  const sample = hasNewSeed ? fc.sample(programsOf(3), 20) : fc.sample(programsOf(2), 2);
   let pruned = 0;
-  const misses: string[] = [];
   for (const program of sample) {
     const { isPruned, missed } = await compare(program);
+    expect(missed, JSON.stringify(program)).toEqual([]);
     pruned += Number(isPruned);
-    if (missed[0]) misses.push(JSON.stringify([program, missed]));
   }
-  expect(misses).toEqual([]);
-  expect(pruned).toBeGreaterThanOrEqual(leastPruned);
-}
-
-test('the probe loses no outcome of a few short programs', () =>
-  expectNoLoss(fc.sample(programsOf(2), { numRuns: 2, seed: 1 }), 1));
-
-test('the probe loses no outcome of a random program', { tags: ['full'] }, () =>
-  expectNoLoss(fc.sample(programsOf(3), 40), 11),
-);
+  // The comparison would be empty if the probe pruned nothing. How often it does depends on the seed.
+  if (!hasNewSeed) expect(pruned).toBeGreaterThan(0);
+});

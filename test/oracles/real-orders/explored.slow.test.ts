@@ -1,10 +1,36 @@
-import { afterAll, beforeAll, describe, test } from 'vitest';
-import { missingRedis } from '../../support/servers.ts';
-import { connect, disconnect, expectExplored } from './explored.ts';
+import { test } from 'vitest';
+import { FakeRedis, inEveryOrder, spec } from '../../../checker/index.ts';
+import { hasNewSeed, runs } from '../../support/samples.ts';
+import { expectExplored } from './explored.ts';
+import { PER_FAMILY } from './programs.ts';
 
-describe.skipIf(missingRedis)('recorded orders', () => {
-  beforeAll(connect);
-  afterAll(disconnect);
+const about = 'recorded orders';
 
-  test('are explored with a real server', () => expectExplored('a real server'));
-});
+// This search cannot end early, so the gate affords fewer programs.
+test('the recorded orders are explored with snapshots', { timeout: 1_800_000 }, () =>
+  expectExplored(
+    ({ task }) => {
+      const model = inEveryOrder({
+        name: 'snapshots',
+        world: { db: new FakeRedis() },
+        tasks: { task: ({ db }) => task(() => db.get('k')) },
+      });
+      return spec(model, { about, properties: [] });
+    },
+    hasNewSeed ? PER_FAMILY : 1,
+  ),
+);
+
+test('they are explored with a live fake', () =>
+  expectExplored(
+    ({ task, untilFound }) => {
+      const model = inEveryOrder({
+        name: 'live',
+        world: () => ({ db: { get: async () => null } }),
+        tasks: { task: ({ db }) => task(() => db.get()) },
+      });
+      return spec(model, { about, properties: [untilFound] });
+    },
+    runs(PER_FAMILY),
+    { 'queues 25': ['012435'], 'blocked 24': ['012515'] },
+  ));

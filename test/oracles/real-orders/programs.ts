@@ -39,9 +39,12 @@ function generate(kinds: readonly Kind[], seed: number): Program {
   return list(0);
 }
 
+export const PER_FAMILY = 80;
+
 export const PROGRAMS = Object.entries(KINDS).flatMap(([family, kinds]) =>
-  Array.from({ length: 80 }, (_, index) => ({
+  Array.from({ length: PER_FAMILY }, (_, index) => ({
     name: `${family} ${index + 1}`,
+    number: index + 1,
     program: generate(kinds, index + 1),
   })),
 );

@@ -1,12 +1,14 @@
 // Everything that real sockets do must be an execution of the checker. No assertion here depends on how fast they do it.
 import { describe, expect, test } from 'vitest';
+import { runs, SEED } from '../../support/samples.ts';
 import { times } from '../fuzz/random-source.ts';
 import { describeEvent, type History } from './history.ts';
 import { mismatchOf } from './match.ts';
 import { recordHistory } from './record.ts';
 import { drawScript, type Endings, type Operation } from './script.ts';
 
-const { HOLDS_SEED = 1 } = process.env;
+/** Its sockets end in other ways, and it has no signals. */
+const IS_WINDOWS = process.platform === 'win32';
 
 /** More than any script has connections. */
 const ANY_OVERTAKES = 30;
@@ -24,14 +26,14 @@ function withGap(history: History): History | undefined {
   return skipped && { ...history, events: history.events.filter((event) => event !== skipped) };
 }
 
-test.each<{ endings: Endings; count: number }>([
+test.skipIf(IS_WINDOWS).each<{ endings: Endings; count: number }>([
   { endings: ['kill'], count: 20 },
   { endings: ['break'], count: 60 },
   { endings: ['close'], count: 60 },
   { endings: ['close', 'break'], count: 60 },
   { endings: ['close', 'break', 'kill'], count: 20 },
-])('$count histories with $endings are executions, unless a read is removed', async (sample) => {
-  for (const seed of times(sample.count, (index) => 1000 * Number(HOLDS_SEED) + index)) {
+])('histories with $endings are executions, unless a read is removed', async (sample) => {
+  for (const seed of times(runs(sample.count), (index) => 1000 * SEED + index)) {
     const history = await recordHistory(drawScript(seed, sample.endings));
     expect(mismatchOf(history, ANY_OVERTAKES), `seed ${seed}`).toBeUndefined();
     const impossible = withGap(history);
@@ -39,7 +41,7 @@ test.each<{ endings: Endings; count: number }>([
   }
 });
 
-describe('a server that is slow to read its first connection', () => {
+describe.skipIf(IS_WINDOWS)('a server that is slow to read its first connection', () => {
   const note = (id: number): Operation => ({ type: 'send', side: 'client', kind: 'note', id });
   const record = (...operations: Operation[]) =>
     recordHistory({ operations, padding: 0, serverHasHandler: true, heldConnection: 1 });

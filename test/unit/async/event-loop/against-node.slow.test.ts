@@ -3,6 +3,7 @@ import { expect, test } from 'vitest';
 import { eventLoop } from '../../../../checker/index.ts';
 import { randomNumbers } from '../../../../checker/language/values/random-numbers.ts';
 import { runInMacrotask } from '../../../../checker/search/limits/macrotask.ts';
+import { runs, SEED } from '../../../support/samples.ts';
 import {
   type Callback,
   Execution,
@@ -11,8 +12,8 @@ import {
   randomProgram,
 } from './timer-programs.ts';
 
-const random = randomNumbers(Number(process.env['HOLDS_SEED'] ?? 1));
-const programs = Array.from({ length: 500 }, () => randomProgram(random));
+const random = randomNumbers(SEED);
+const programs = Array.from({ length: runs(500) }, () => randomProgram(random));
 
 /** Every order of callbacks that the virtual loop allows. It asserts that timers of one step fire in the order of their delays. */
 function exploredOrders({ main, messages }: Program): ReadonlySet<string> {
@@ -79,7 +80,7 @@ async function realOrders(program: Program): Promise<ReadonlySet<string>> {
   return new Set(orders);
 }
 
-test('500 random programs explore every order of Node.js', { timeout: 600_000 }, async () => {
+test('random programs explore every order of Node.js', async () => {
   const explored = await runInMacrotask(() => programs.map(exploredOrders));
   const real = await Promise.all(programs.map(realOrders));
   const missed = programs.flatMap((program, index) => {
@@ -87,5 +88,5 @@ test('500 random programs explore every order of Node.js', { timeout: 600_000 },
     return orders.length > 0 ? [{ orders, program: JSON.stringify(program) }] : [];
   });
   expect(missed).toEqual([]);
-  expect(real.filter(({ size }) => size > 1).length).toBeGreaterThan(100);
+  expect(real.filter(({ size }) => size > 1).length).toBeGreaterThan(programs.length / 5);
 });

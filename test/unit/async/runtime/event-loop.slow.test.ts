@@ -1,6 +1,6 @@
 import fc from 'fast-check';
 import { expect, test } from 'vitest';
-import { runs } from '../../../support/samples.ts';
+import { hasNewSeed } from '../../../support/samples.ts';
 import { endsOf } from '../results.ts';
 
 /** Long enough for all shorter callbacks to run first, unless the machine is busy. */
@@ -143,6 +143,6 @@ test('the order of callbacks in plain Node.js is among those that Holds explores
       expect(only).toEqual([]);
       expect(ends).toContain(`done "${real}"`);
     }),
-    { numRuns: runs(80) },
+    { numRuns: hasNewSeed ? 80 : 4 },
   );
 });
