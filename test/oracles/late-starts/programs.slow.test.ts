@@ -1,70 +1,70 @@
+/** A few programs that guard against false alarms. `programs.nightly.test.ts` has all of them. */
+
 import { describe, expect, test } from 'vitest';
-import { expectVerdict } from '../../e2e/verdicts/expect-verdict.ts';
+import { CYCLE, PHASES, timeOfPhase } from '../../../checker/async/tasks/moments.ts';
+import { countOfPass } from '../../unit/async/counts.ts';
 import { isOkInNode, stepsIn } from './plain-node.ts';
-import { idempotencyKey, PROGRAMS, type Program, TOGETHER } from './programs.ts';
-import { checkProgram, type Options, specOfProgram } from './specs.ts';
+import { batchLogger, type Program, program, sleep } from './programs.ts';
+import { Audit, READINGS } from './readings.ts';
+import { checkProgram, specOfProgram } from './specs.ts';
+import { SLOW_CALLS } from './timed-programs.ts';
 
-const TOGETHER_AND_FAST = { lateStart: 0, slowCall: 0 };
+const { overtakenAttempt } = SLOW_CALLS;
 
-/** With a slow call, two saves of the first can overlap, a reader of the second gives up, and the third serves a stale value. */
-const NEED_FAST_CALLS = ['debouncedSave', 'recompute', 'ttlCache'];
-
-const verdictOf = async (program: Program, options: Options) =>
-  (await checkProgram(program, options)).verdict;
-
-describe.each(Object.entries<Program>(PROGRAMS))('%s', (name, program) => {
-  test.each(program.usesRedis ? [false] : [false, true])(
-    'the bug needs time to pass, and the correction survives that (live: %s)',
-    async (isLive) => {
-      const set = TOGETHER_AND_FAST;
-      expect(await verdictOf(program, { isFixed: false, isLive, set })).toBe('HOLDS');
-      expect(await verdictOf(program, { isFixed: false, isLive })).toBe('VIOLATED');
-      const faults = { slowCall: 0 };
-      expect(await verdictOf(program, { isFixed: true, isLive, faults })).toBe('HOLDS');
-    },
-  );
-
-  test.skipIf(NEED_FAST_CALLS.includes(name)).each(program.usesRedis ? [false] : [false, true])(
-    'the correction also survives a slow call (live: %s)',
-    { tags: ['full'] },
-    async (isLive) => expect(await verdictOf(program, { isFixed: true, isLive })).toBe('HOLDS'),
-  );
-
-  test.skipIf(program.usesRedis || name === 'overlappingSaves')(
-    'the counterexample happens in plain Node.js',
-    async () => {
-      const { counterexample } = await checkProgram(program, {
-        isFixed: false,
-        set: { slowCall: 0 },
-      });
-      const steps = stepsIn(counterexample?.text);
-      expect(steps.filter(([, words]) => / pass(es)? before /.test(words))).not.toEqual([]);
-      expect(await isOkInNode(program, steps)).toBe(false);
-    },
-  );
+test.each<[string, Program, Record<string, number>]>([
+  ['a late start', batchLogger, { slowCall: 0 }],
+  ['a slow call', overtakenAttempt, {}],
+])('a counterexample with %s happens in plain Node.js', async (_, broken, set) => {
+  const { counterexample } = await checkProgram(broken, { isFixed: false, set });
+  expect(await isOkInNode(broken, stepsIn(counterexample?.text))).toBe(false);
 });
 
-test('a late start stalls no call, so overlapping saves also need a slow one', async () => {
-  const set = { slowCall: 0 };
-  expect(await verdictOf(PROGRAMS.overlappingSaves, { isFixed: false, set })).toBe('HOLDS');
+test.each<[keyof typeof READINGS, readonly number[]]>([
+  ['lifetimeInMemory', [4, 1]],
+  ['countedFromResponse', [10, 4]],
+  ['checkedBeforeSleep', [31, 10]],
+])('the correction of %s holds after %j', async (name, counts) => {
+  const countWith = (isLive: boolean) =>
+    countOfPass(specOfProgram(READINGS[name], { isFixed: true, isLive }));
+  expect([await countWith(false), await countWith(true)]).toEqual(counts);
 });
 
-test('a key that lives for a day expires before a late start', async () => {
-  const once: typeof idempotencyKey = {
-    ...idempotencyKey,
-    isOk: ({ api }) => api.calls.length <= 1,
-  };
-  expect(await verdictOf(once, { isFixed: true })).toBe('VIOLATED');
+describe.each([false, true])('live: %s', (isLive) => {
+  test('a counterexample names the largest longestCall that excludes it', async () => {
+    const { counterexample } = await checkProgram(READINGS.lifetimeInMemory, {
+      isFixed: false,
+      isLive,
+    });
+    expect(counterexample?.longestCall).toBe(59_999);
+  });
+
+  test('a pause strikes a task that only sleeps', async () => {
+    const cron = program({
+      about: 'a reminder is sent in its minute',
+      world: () => ({ audit: new Audit() }),
+      tasks: {
+        async ann({ audit }) {
+          const due = Date.now() + 60_000;
+          await sleep(60_000);
+          await audit.write(Date.now() - due < 60_000 ? 'sent' : 'skipped');
+        },
+      },
+      isOk: ({ audit }) => !audit.lines.includes('skipped'),
+    });
+    const verdictWith = async (pause: number) =>
+      (await checkProgram(cron, { isFixed: false, isLive, set: { pause } })).verdict;
+    expect([await verdictWith(0), await verdictWith(1)]).toEqual(['HOLDS', 'VIOLATED']);
+  });
 });
 
-test.each(TOGETHER)('$about, but only if the requests arrive together', async (program) => {
-  const report = await expectVerdict(
-    specOfProgram(
-      { ...program, longestCall: undefined },
-      { isFixed: true, faults: { slowCall: 0 } },
-    ),
-    'VIOLATED',
-  );
-  expect(report).toMatch(/This needs a late start.* faults: \{ slowCall: 0, lateStart: 0 \},/);
-  expect(await verdictOf(program, { isFixed: true, faults: TOGETHER_AND_FAST })).toBe('HOLDS');
-});
+test.each([Date.UTC(2030, 0), 1_799_443_200_000, 1_799_999_999_999])(
+  'the sample of dates after %i is complete',
+  (origin) => {
+    const dates = PHASES.map((phase) => new Date(origin + timeOfPhase(phase, 0, origin)));
+    const countOf = (partOf: (date: Date) => number) => new Set(dates.map(partOf)).size;
+    expect(countOf((date) => date.getUTCMinutes())).toBe(60);
+    expect(countOf((date) => date.getUTCHours())).toBe(24);
+    expect(countOf((date) => date.getUTCDay())).toBe(7);
+    expect(dates.filter((date) => +date <= origin || +date > origin + CYCLE)).toEqual([]);
+  },
+);

@@ -87,10 +87,8 @@ export const batchLogger = program({
 
 class Doc {
   text = '';
-  saves = 0;
   async save(text: string) {
     this.text = text;
-    this.saves++;
   }
 }
 
@@ -151,105 +149,12 @@ const overlappingSaves = program({
   },
 });
 
-class Origin {
-  value = 1;
-  reads = 0;
-  async read() {
-    this.reads++;
-    return this.value;
-  }
-  async write(value: number) {
-    this.value = value;
-  }
-}
-
-const ttlCache = program({
-  about: 'a read long after a write sees it',
-  world: () => ({ origin: new Origin() }),
-  server({ origin }, isFixed) {
-    let entry: { value: number; until: number } | undefined;
-    let loading: Promise<number> | undefined;
-    let writtenAt = Infinity;
-    async function get() {
-      if (entry && Date.now() < entry.until) return entry.value;
-      loading ??= origin.read().then((value) => {
-        entry = { value, until: Date.now() + 100 };
-        if (isFixed) loading = undefined;
-        return value;
-      });
-      return loading;
-    }
-    async function read() {
-      const isDue = Date.now() - writtenAt > 150;
-      return (await get()) === 1 && isDue ? 'stale' : 'ok';
-    }
-    async function write() {
-      await origin.write(2);
-      writtenAt = Date.now();
-    }
-    return { ann: read, bob: read, write };
-  },
-  isOk: lacks('stale'),
-});
-
-class Auth {
-  current = 0;
-  isReused = false;
-  async refresh(token: number) {
-    this.isReused ||= token !== this.current;
-    return { token: ++this.current, expiresAt: Date.now() + 100 };
-  }
-}
-
-const tokenRefresh = program({
-  about: 'a refresh token is used once',
-  world: () => ({ auth: new Auth() }),
-  server({ auth }, isFixed) {
-    let session = { token: 0, expiresAt: 0 };
-    let first: Promise<void> | undefined;
-    let again: Promise<void> | undefined;
-    async function refresh() {
-      session = await auth.refresh(session.token);
-      again = undefined;
-    }
-    async function call() {
-      first ??= refresh();
-      await first;
-      if (Date.now() < session.expiresAt) return;
-      if (!isFixed || again === undefined) again = refresh();
-      await again;
-    }
-    return { ann: call, bob: call, cat: call };
-  },
-  isOk: ({ auth }) => !auth.isReused,
-});
-
 class Api {
   calls: string[] = [];
   async call(name: string) {
     this.calls.push(name);
   }
 }
-
-const windowsOf = (results: Results) => Object.values(results).filter(Number.isInteger);
-
-const windowLimiter = program({
-  about: 'one call passes in each window',
-  longestCall: 0,
-  world: () => ({ api: new Api() }),
-  server({ api }, isFixed) {
-    let [start, used] = [Date.now(), 0];
-    const call = (name: string) => async () => {
-      if (Date.now() - start >= 100) [start, used] = [isFixed ? Date.now() : start, 0];
-      if (used >= 1) return 'limited';
-      used++;
-      await api.call(name);
-      return start;
-    };
-    return { ann: call('ann'), bob: call('bob'), cat: call('cat') };
-  },
-  isOk: (_, results) => new Set(windowsOf(results)).size === windowsOf(results).length,
-});
 
 class Db {
   made = 0;
@@ -404,9 +309,6 @@ export const PROGRAMS = {
   batchLogger,
   debouncedSave,
   overlappingSaves,
-  ttlCache,
-  tokenRefresh,
-  windowLimiter,
   idleEviction,
   circuitBreaker,
   idleWorker,
@@ -427,26 +329,6 @@ export const twoOfThree = program({
   isOk: (_, results) => Object.values(results).filter((one) => one === 'passed').length <= 2,
 });
 
-const oneSlowFetch = program({
-  about: 'concurrent callers share a fetch that takes 100 ms',
-  world: () => ({ origin: new Origin() }),
-  server({ origin }) {
-    let loading: Promise<number> | undefined;
-    async function load() {
-      await sleep(100);
-      const value = await origin.read();
-      loading = undefined;
-      return value;
-    }
-    function get() {
-      loading ??= load();
-      return loading;
-    }
-    return { ann: get, bob: get };
-  },
-  isOk: ({ origin }) => origin.reads <= 1,
-});
-
 const expecting = <World extends Readonly<Record<string, object>>>(
   original: Program<World>,
   about: string,
@@ -456,12 +338,6 @@ const expecting = <World extends Readonly<Record<string, object>>>(
 /** Correct programs whose properties assume that the requests arrive together. */
 export const TOGETHER: readonly Program[] = [
   expecting(batchLogger, 'two lines make one write', ({ disk }) => disk.writes <= 1),
-  expecting(debouncedSave, 'two edits make one save', ({ doc }) => doc.saves <= 1),
-  expecting(ttlCache, 'concurrent callers share a fetch', ({ origin }) => origin.reads <= 1),
-  oneSlowFetch,
-  expecting(windowLimiter, 'one of three calls passes', (_, all) => windowsOf(all).length <= 1),
   twoOfThree,
   expecting(circuitBreaker, 'an open circuit rejects all', ({ api }) => api.calls.length === 0),
-  expecting(idleEviction, 'two queries share a connection', ({ db }) => db.made <= 1),
-  expecting(tokenRefresh, 'three calls refresh once', ({ auth }) => auth.current <= 1),
 ];

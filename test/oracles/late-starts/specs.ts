@@ -1,6 +1,10 @@
 import { check } from '../../../checker/commands/library/check.ts';
 import { FakeRedis, inEveryOrder, invariant, spec } from '../../../checker/index.ts';
-import type { KeyStore, Program } from './programs.ts';
+import { type KeyStore, PROGRAMS, type Program } from './programs.ts';
+import { DATES, READINGS } from './readings.ts';
+import { LATE_STARTS, SLOW_CALLS } from './timed-programs.ts';
+
+export const BROKEN = { ...PROGRAMS, ...LATE_STARTS, ...SLOW_CALLS, ...READINGS, ...DATES };
 
 export interface Options {
   readonly isFixed: boolean;

@@ -422,10 +422,10 @@ const poolOfOne = program({
 });
 
 /** A poller that overlaps itself, unless it has a flag. @param rounds after how many it stops */
-export const outbox = (period: number, rounds?: number) =>
+export const outbox = (rounds?: number) =>
   program({
     about: 'a row is published once',
-    speedUp: period / 300,
+    speedUp: 1000 / 300,
     world: () => ({ row: new Cell('absent'), bus: new Log<string>() }),
     tasks: {
       api: ({ row }) => row.put('unsent'),
@@ -436,9 +436,9 @@ export const outbox = (period: number, rounds?: number) =>
           isBusy = true;
           if ((await row.get()) === 'unsent') await bus.add('row').then(() => row.put('sent'));
           isBusy = false;
-        }, ms(period));
+        }, ms(1000));
         if (rounds === undefined) return;
-        await sleep(ms(period * (rounds + 0.5)));
+        await sleep(ms(1000 * (rounds + 0.5)));
         clearInterval(timer);
       },
     },
@@ -482,8 +482,7 @@ export const SLOW_CALLS = {
   deadline: handlerDeadline(0),
   deadlineAfterBackoff: handlerDeadline(100),
   poolOfOne,
-  outboxEverySecond: outbox(1000, 3),
-  outboxEveryFiveSeconds: outbox(5000, 3),
+  outbox: outbox(3),
   shortLock: lockWithLifetime(['ann', 'bob']),
 };
 

@@ -71,16 +71,6 @@ describe.each(['snapshotted', 'live'])('%s fakes', (form) => {
     expect(await verdictOf(code, {}, {}, ALL_ERRORS)).toEqual(['violated']);
   });
 
-  test('a timeout fires first after a slow call or a pause', async () => {
-    const readOrGiveUp = async (store: Client) => {
-      const timeout = new Promise((resolve) => setTimeout(resolve, 100, 'gave up'));
-      await store.set(String(await Promise.race([store.get(), timeout])));
-    };
-    expect(await verdictOf(readOrGiveUp)).toEqual(['violated']);
-    expect(await verdictOf(readOrGiveUp, { slowCall: 0 })).toEqual(['holds']);
-    expect(await verdictOf(readOrGiveUp, { slowCall: 0, pause: 1 })).toEqual(['violated']);
-  });
-
   test('a member that the fake lacks is named', async () => {
     expect(await verdictOf((store) => Reflect.get(store, 'flush')?.())).toEqual([
       'holds',

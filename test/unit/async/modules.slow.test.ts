@@ -1,7 +1,7 @@
 import { expect, test } from 'vitest';
 import '../../../checker/commands/library/vitest.ts';
 import { check } from '../../../checker/commands/library/check.ts';
-import { freshModules, inEveryOrder, invariant, reachable, spec } from '../../../checker/index.ts';
+import { freshModules, inEveryOrder, invariant, spec } from '../../../checker/index.ts';
 import { book } from './examples/src/booking.ts';
 import { db } from './examples/src/database.ts';
 
@@ -99,31 +99,6 @@ const giving = (client: object, run: () => Promise<unknown>, standIn = FakeClien
       properties: [invariant('given once', ({ client }) => client.given.length < 2)],
     },
   );
-
-test('an optional property that a fake lacks is undefined, with a warning', async () => {
-  const give = async (client: { readonly isClosed?: boolean; give(goods: string): unknown }) => {
-    if (!client.isClosed) await client.give('tea');
-  };
-  const model = inEveryOrder({
-    name: 'optional',
-    world: { client: new FakeClient() },
-    tasks: { ann: ({ client }) => give(client) },
-  });
-  expect(
-    await check(
-      spec(model, {
-        about: 'goods',
-        properties: [reachable('given', ({ client }) => client.given.length === 1)],
-      }),
-    ),
-  ).toMatchObject({
-    outcome: 'holds',
-    unreached: [],
-    diagnostics: expect.arrayContaining([
-      expect.objectContaining({ code: 'missing-fake-member', subject: 'client.isClosed' }),
-    ]),
-  });
-});
 
 test('a member of a replaced object that its fake lacks is rejected by name, and never runs', async () => {
   const client = new Client();

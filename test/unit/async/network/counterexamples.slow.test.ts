@@ -1,10 +1,10 @@
-// Each bug is found by default, its fix holds, and the same failure happens on loopback sockets, behind a proxy that does what the trace says.
+// The fix of each bug in `broken.test.ts` holds, and the same failure happens on loopback sockets, behind a proxy that does what the trace says.
 import { spawn } from 'node:child_process';
 import { once } from 'node:events';
 import net from 'node:net';
 import { describe, expect, onTestFinished, test } from 'vitest';
-import * as programs from './programs.ts';
-import { checkNodes, ignore, listening, outcomesOf, PORT, SERVER, sleep } from './support.ts';
+import { BUGS, checkBug } from './programs.ts';
+import { ignore, listening, outcomesOf, PORT, SERVER, sleep } from './support.ts';
 
 const host = '127.0.0.1';
 
@@ -25,84 +25,34 @@ const recut =
     }
   };
 
-interface Case {
-  readonly program: programs.Program;
-  readonly faults?: { readonly disconnect: number };
-  readonly right: string;
-  readonly wrong: string;
-  /** A line of the trace. */
-  readonly step: RegExp;
-  readonly relay: Relay;
-}
-
-const CASES: Readonly<Record<string, Case>> = {
-  'a write that is split inside a character': {
-    program: programs.splitCharacter,
-    right: 'é',
-    wrong: '\uFFFD\uFFFD',
-    step: /receives ‹é⏎› from client: one byte at a time/,
-    relay: recut(3, 0, 1, 2),
-  },
-  'two writes that merge': {
-    program: programs.mergedWrites,
-    right: 'a|b',
-    wrong: 'a\nb',
-    step: /receives ‹a⏎› from client: in one read with the next message/,
-    relay: recut(4, 0),
-  },
-  'a read that ends inside the next write': {
-    program: programs.droppedRest,
-    right: 'one|two',
-    wrong: 'one|o',
-    step: /receives ‹two⏎› from client.*: in two reads/,
-    relay: recut(8, 0, 6),
-  },
-  'a break inside a write': {
-    program: programs.tornLine,
-    faults: { disconnect: 1 },
-    right: 'valid',
-    wrong: 'stored 100',
-    step: /only 3 of its 6 bytes arrive/,
-    relay: (client, server) =>
+/** Each does to the bytes what the counterexample of its program says. */
+const RELAYS: readonly (readonly [keyof typeof BUGS, Relay])[] = [
+  ['splitCharacter', recut(3, 0, 1, 2)],
+  ['mergedWrites', recut(4, 0)],
+  ['droppedRest', recut(8, 0, 6)],
+  [
+    'tornLine',
+    (client, server) =>
       client.once('data', (bytes) =>
         server.write(bytes.subarray(0, 3), () => setTimeout(() => server.resetAndDestroy(), 50)),
       ),
-  },
-  'a lost response': {
-    program: programs.retriedPayment,
-    faults: { disconnect: 1 },
-    right: '1 charged',
-    wrong: '2 charged',
-    step: /breaks:\s+loses HTTP 200 ‹1› to client/,
-    relay(client, server, index) {
-      if (index > 0) return forward(client, server, index);
-      return client.pipe(server).once('data', () => client.resetAndDestroy());
-    },
-  },
-  'a silent break': {
-    program: programs.silentListener,
-    faults: { disconnect: 1 },
-    right: 'price 2',
-    wrong: 'price 1',
-    step: /breaks: client is not told/,
-    relay: (client, server) =>
+  ],
+  [
+    'retriedPayment',
+    (client, server, index) =>
+      index > 0
+        ? forward(client, server, index)
+        : client.pipe(server).once('data', () => client.resetAndDestroy()),
+  ],
+  [
+    'silentListener',
+    (client, server) =>
       server.once('data', (bytes) => client.write(bytes, () => server.resetAndDestroy())),
-  },
-};
+  ],
+];
 
-describe.each(Object.entries(CASES))('%s', (_, { program, faults, right, wrong, step, relay }) => {
-  async function inMemory(isFixed: boolean) {
-    let instance = program(isFixed);
-    const tasks = {
-      server() {
-        instance = program(isFixed);
-        instance.server().listen(PORT);
-      },
-      client: () => ({ act: instance.client(PORT) }),
-    };
-    const checked = await checkNodes(tasks, () => instance.outcome() === right, faults);
-    return { ...checked, last: instance.outcome() };
-  }
+describe.each(RELAYS)('%s', (name, relay) => {
+  const { program, wrong } = BUGS[name];
 
   async function onLoopback(through: Relay, expected: string): Promise<void> {
     const instance = program(false);
@@ -129,14 +79,8 @@ describe.each(Object.entries(CASES))('%s', (_, { program, faults, right, wrong, 
     expect(instance.outcome()).toBe(expected);
   }
 
-  test('is found', async () => {
-    const { verdict, counterexample, last } = await inMemory(false);
-    expect({ verdict, last }).toEqual({ verdict: 'VIOLATED', last: wrong });
-    expect(counterexample?.text).toMatch(step);
-  });
-
   test('does no harm after the fix', async () => {
-    const { verdict, counterexample } = await inMemory(true);
+    const { verdict, counterexample } = await checkBug(BUGS[name], true);
     expect(counterexample?.text ?? verdict).toBe('HOLDS');
   });
 

@@ -2,7 +2,7 @@
 import http from 'node:http';
 import net from 'node:net';
 import { createInterface } from 'node:readline';
-import { ignore, sleep } from './support.ts';
+import { checkNodes, ignore, PORT, sleep } from './support.ts';
 
 export interface Instance {
   /** Creates the server, which does not listen yet. */
@@ -53,7 +53,7 @@ const framing =
   };
 
 /** It decodes each read by itself. */
-export const splitCharacter = framing(['é'], (socket, lines) => {
+const splitCharacter = framing(['é'], (socket, lines) => {
   let text = '';
   socket.on('data', (bytes) => {
     text += bytes;
@@ -62,7 +62,7 @@ export const splitCharacter = framing(['é'], (socket, lines) => {
 });
 
 /** It waits for the end of a line, but takes all that it has by then for one. */
-export const mergedWrites = framing(['a', 'b'], (socket, lines) => {
+const mergedWrites = framing(['a', 'b'], (socket, lines) => {
   let text = '';
   socket.on('data', (bytes) => {
     text += bytes;
@@ -73,7 +73,7 @@ export const mergedWrites = framing(['a', 'b'], (socket, lines) => {
 });
 
 /** It forgets the start of a line that follows a whole one. */
-export const droppedRest = framing(['one', 'two'], (socket, lines) => {
+const droppedRest = framing(['one', 'two'], (socket, lines) => {
   let text = '';
   socket.on('data', (bytes) => {
     const parts = (text + bytes).split('\n');
@@ -163,3 +163,46 @@ export const silentListener: Program = (isFixed) => {
     outcome: () => `price ${shown}`,
   };
 };
+
+export interface Bug {
+  readonly program: Program;
+  readonly faults?: { readonly disconnect: number };
+  /** The outcomes of the program without and with its bug. */
+  readonly right: string;
+  readonly wrong: string;
+}
+
+const ONE_BREAK = { disconnect: 1 };
+
+export const BUGS = {
+  splitCharacter: { program: splitCharacter, right: 'é', wrong: '\uFFFD\uFFFD' },
+  mergedWrites: { program: mergedWrites, right: 'a|b', wrong: 'a\nb' },
+  droppedRest: { program: droppedRest, right: 'one|two', wrong: 'one|o' },
+  tornLine: { program: tornLine, faults: ONE_BREAK, right: 'valid', wrong: 'stored 100' },
+  retriedPayment: {
+    program: retriedPayment,
+    faults: ONE_BREAK,
+    right: '1 charged',
+    wrong: '2 charged',
+  },
+  silentListener: {
+    program: silentListener,
+    faults: ONE_BREAK,
+    right: 'price 2',
+    wrong: 'price 1',
+  },
+} satisfies Record<string, Bug>;
+
+/** Checks a program in memory. `last` is the outcome of its last execution. */
+export async function checkBug({ program, faults, right }: Bug, isFixed: boolean) {
+  let instance = program(isFixed);
+  const tasks = {
+    server() {
+      instance = program(isFixed);
+      instance.server().listen(PORT);
+    },
+    client: () => ({ act: instance.client(PORT) }),
+  };
+  const checked = await checkNodes(tasks, () => instance.outcome() === right, faults);
+  return { ...checked, last: instance.outcome() };
+}

@@ -8,8 +8,7 @@ import { atEnd, inEveryOrder, spec } from '../../../../checker/index.ts';
 import { run } from '../../commands/cli/fake-io.ts';
 import { checkNodes, ignore, PORT, SERVER, sleep, specOf } from './support.ts';
 
-const withoutLines = (text = '') =>
-  text.replaceAll(/[\w./-]*traces\.medium\.test\.ts:\d+/g, 'FILE');
+const withoutLines = (text = '') => text.replaceAll(/[\w./-]*traces\.slow\.test\.ts:\d+/g, 'FILE');
 
 test('a trace has the messages, the fault and the timer that matter, and no heartbeat', async () => {
   const model = inEveryOrder({

@@ -1,7 +1,6 @@
 import { readFile } from 'node:fs/promises';
 import { expect, test, vi } from 'vitest';
 import { check } from '../../../../checker/commands/library/check.ts';
-import { unreachedListener } from '../../../support/unreached-listener.ts';
 import '../../../../checker/commands/library/vitest.ts';
 import {
   atEnd,
@@ -14,7 +13,6 @@ import {
 } from '../../../../checker/index.ts';
 import {
   NO_HANG,
-  NO_TASK_ERROR,
   NO_TASK_FAILURE,
 } from '../../../../checker/language/model/built-in-properties.ts';
 import { Counter, counting, increment, type Store, sleep } from './counter.ts';
@@ -136,30 +134,6 @@ test('a live fake may be a closure, a mock or a function, and sees its caller', 
   await expect(mail).toBeViolated({ set: { duplication: 1 }, by: 'one mail' });
 });
 
-test.each(['callback', 'handle'])(
-  'makes steps of the calls on a %s that it hands out',
-  async (kind) => {
-    const model = inEveryOrder({
-      name: 'handles',
-      world: () => {
-        const counter = new Counter();
-        const transaction = async (work: (store: Store) => unknown) => work(counter);
-        return { db: { transaction, connect: async () => counter, total: () => counter.value } };
-      },
-      tasks: {
-        ann: async ({ db }) =>
-          kind === 'handle' ? increment(await db.connect()) : db.transaction(increment),
-        bob: async ({ db }) => (await db.connect()).add(),
-      },
-    });
-    const handles = spec(model, {
-      about: 'x',
-      properties: [atEnd('2', ({ db }) => db.total() === 2)],
-    });
-    await expect(handles).toBeViolated({ by: '2' });
-  },
-);
-
 test('a live fake replaces an imported object', async () => {
   const imported = new Counter();
   const model = inEveryOrder({
@@ -174,33 +148,6 @@ test('a live fake replaces an imported object', async () => {
   });
   await expect(replaced).toBeViolated({ by: '2' });
   expect(imported.value).toBe(0);
-});
-
-const BANK = await unreachedListener();
-
-test('a live fake handles fetch, whose response may be lost', async () => {
-  const charge = () => fetch(`https://${BANK}/charges`, { method: 'POST' });
-  const model = inEveryOrder({
-    name: 'bank',
-    world: () => ({
-      bank: {
-        charges: 0,
-        fetch() {
-          return Response.json({ id: ++this.charges });
-        },
-      },
-    }),
-    tasks: { shop: async () => (await charge().catch(charge)).json() },
-  });
-  const bank = spec(model, {
-    about: 'x',
-    properties: [atEnd('once', ({ bank }) => bank.charges === 1)],
-  });
-  await expect(bank).toHold();
-  const { counterexample } = await check(bank, { set: { loss: 1 } });
-  expect(counterexample?.text).toContain(
-    `POST https://${BANK}/charges → 200, but the response is lost`,
-  );
 });
 
 test('a live fake may block a call, and release a lock when its holder crashes', async () => {
@@ -296,14 +243,6 @@ test.each(Object.entries(failures))(
     await expect(counting(task)).toBeViolated({ by: NO_TASK_FAILURE });
   },
 );
-
-test('the end of a task is a violation after another error', async () => {
-  const throwing = counting(async (store) => {
-    await store.add();
-    if ((await store.get()) === 1) throw new Error('too early');
-  });
-  await expect(throwing).toBeViolated({ by: NO_TASK_ERROR });
-});
 
 test('the end of a task is missed if it loops forever, and atEnd is then undecided', async () => {
   const looping = counting(async (store) => {

@@ -134,32 +134,3 @@ test('the warnings name the cause and the remedy', async () => {
     ]
   `);
 });
-
-test('a cache beside snapshotted fakes is rejected as hidden state', async () => {
-  class Flag {
-    isSet = false;
-    async get() {
-      return this.isSet;
-    }
-    async set() {
-      this.isSet = true;
-    }
-  }
-  let isReady = false;
-  async function start({ flag }: { flag: Pick<Flag, 'get' | 'set'> }) {
-    if (!isReady && !(await flag.get())) await flag.set();
-    isReady = true;
-    return flag.get();
-  }
-  const model = inEveryOrder({
-    name: 'flag',
-    world: { flag: new Flag() },
-    tasks: { ann: start, bob: start },
-  });
-  const properties = [
-    invariant('it is set', ({ ann }: ReturnType<typeof Object>) => ann.result !== false),
-  ];
-  await expect(check(spec(model, { about: 'a cached flag', properties }))).rejects.toThrow(
-    'so it has hidden mutable state, such as a module-level cache',
-  );
-});

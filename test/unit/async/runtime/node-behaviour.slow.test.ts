@@ -13,13 +13,13 @@ import { Api, type Client, endsOf } from '../results.ts';
 type Task = (log: (entry: unknown) => void, api: Client) => unknown;
 
 /** What a task can have logged after a virtual minute, in any execution. */
-async function logsOf(task: Task): Promise<readonly string[]> {
+async function logsOf(task: Task, set = {}): Promise<readonly string[]> {
   const { ends } = await endsOf(async ({ api }) => {
     const entries: unknown[] = [];
     await task((entry) => void entries.push(entry), api);
     await sleep(60_000);
     return entries.join(' ');
-  });
+  }, set);
   return ends.map((end) => end.replace(/^done "(.*)"$/, '$1'));
 }
 
@@ -223,6 +223,8 @@ test('node:timers/promises rejects the arguments that Node.js rejects', async ()
   const real = (await Promise.all(attempts().map(outcome))).join(' ');
   expect(real).toContain('ERR_INVALID_ARG_TYPE');
   expect(
-    await logsOf(async (log) => log((await Promise.all(attempts().map(outcome))).join(' '))),
+    await logsOf(async (log) => log((await Promise.all(attempts().map(outcome))).join(' ')), {
+      preemptions: 0,
+    }),
   ).toEqual([real]);
 });

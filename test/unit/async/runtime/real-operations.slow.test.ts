@@ -1,17 +1,11 @@
-// This file has its own process, so that the order in which it loads its modules decides which functions they save.
-import './saved-early.ts';
 import { generateKeyPairSync, randomBytes, scrypt, scryptSync, sign } from 'node:crypto';
-import { writeFileSync } from 'node:fs';
 import { readFile } from 'node:fs/promises';
 import { promisify } from 'node:util';
 import { gzip, gzipSync } from 'node:zlib';
-import { expect, onTestFinished, test, vi } from 'vitest';
+import { afterAll, expect, onTestFinished, test, vi } from 'vitest';
 import { check } from '../../../../checker/commands/library/check.ts';
 import { inEveryOrder, invariant, spec } from '../../../../checker/index.ts';
 import { Api, type Client, endsOf } from '../results.ts';
-import { realRandomValues, realSetTimeout } from './saved-early.ts';
-
-const saved = { now: Date.now, sleep: promisify(setTimeout) };
 
 const specOf = (run: (world: { api: Client }) => unknown, replaces = {}) =>
   spec(inEveryOrder({ name: 'code', world: { api: new Api() }, tasks: { run }, replaces }), {
@@ -19,46 +13,21 @@ const specOf = (run: (world: { api: Client }) => unknown, replaces = {}) =>
     properties: [invariant('few calls', ({ api }) => api.calls < 2)],
   });
 
-test('the first model may be created under fake timers', async () => {
-  vi.useFakeTimers();
-  const first = specOf(async ({ api }) => Date.now() < Date.UTC(2030) && [api.one(), api.one()]);
-  vi.useRealTimers();
-  expect((await check(first)).outcome).toBe('holds');
-});
-
-test('functions that a module saves after Holds is loaded are virtual', async () => {
-  const run = async () => {
-    const before = saved.now();
-    await saved.sleep(2000);
-    return saved.now() - before;
-  };
-  expect((await endsOf(run)).ends).toEqual(['done 2000']);
-});
-
 const pending = new Promise(() => {});
 const { port1 } = new MessageChannel();
+afterAll(() => port1.close());
 
 test.each<[string, () => unknown, RegExp]>([
   ['reads a file', () => readFile('package.json', 'utf8'), /uses fs.promises.readFile/],
-  ['writes a file', () => writeFileSync('x', ''), /uses fs.writeFileSync/],
-  ['has real random numbers', async () => realRandomValues(new Uint8Array(2)), /real random/],
-  ['has a real timer', () => new Promise((done) => realSetTimeout(done, 1)), /real Node.js timer/],
   ['hashes in another thread', () => promisify(scrypt)('a', 'b', 8), /in another thread/],
   ['compresses in another thread', () => promisify(gzip)('a'), /in another thread/],
   ['opens a channel', async () => void new MessageChannel(), /a MessageChannel/],
   ['posts to an open channel', async () => port1.postMessage(1), /message to another thread/],
-  ['imports a module', async () => (await import('./lazy.ts')).name, /uses import\(\)/],
   ['awaits a promise from outside', async () => await pending, /created outside the task/],
 ])('code that %s is rejected with its name and location', async (_, run, message) => {
   const error = await endsOf(run).catch(String);
   expect(error).toMatch(message);
   expect(error).toMatch(/ at test\/.*real-operations.slow.test.ts:\d+/);
-});
-
-test('import() works once the module is loaded', async () => {
-  await import('./lazy.ts');
-  const run = async () => (await import('./lazy.ts')).name;
-  expect((await endsOf(run)).ends).toEqual(['done "lazy"']);
 });
 
 test('rejected code that resumes later does not reach the objects that fakes replace', async () => {

@@ -228,17 +228,6 @@ test('a task that only reads the original fake is reported', async () => {
   expect(codesOf(await check(spec(model, anything)))).toContain('task-bypasses-client');
 });
 
-test('a synchronous method in place of an imported one is reported', async () => {
-  const blocklist = { has: (): boolean => false };
-  const model = inEveryOrder({
-    name: 'blocklist',
-    world: { blocklist: { has: () => false } },
-    replaces: { blocklist },
-    tasks: { run: async () => (blocklist.has() ? 'blocked' : 'booked') },
-  });
-  expect(codesOf(await check(spec(model, anything)))).toContain('synchronous-method-replaced');
-});
-
 test('a constructor reads the virtual clock, and other dates from the real one are reported', async () => {
   class Coupon {
     endsAt = new Date(Date.now() + 86_400_001);

@@ -1,14 +1,11 @@
-// The moments at which a late request on a network begins.
 import net from 'node:net';
-import { expect, test } from 'vitest';
-import { check } from '../../../../checker/commands/library/check.ts';
 import { atEnd, inEveryOrder, spec } from '../../../../checker/index.ts';
 import { ignore, PORT, SERVER } from './support.ts';
 
 const MINUTE = 60_000;
 
 /** A client keeps a token for `kept` minutes, but the server accepts it for only `valid` minutes. */
-function tokens(valid: number, kept: number, heartbeat?: number) {
+export function tokens(valid: number, kept: number, heartbeat?: number) {
   const model = inEveryOrder({
     name: 'tokens',
     network: true,
@@ -42,24 +39,3 @@ function tokens(valid: number, kept: number, heartbeat?: number) {
     properties: [atEnd('no 401', ({ client }) => !client.seen?.isRefused)],
   });
 }
-
-test.each([
-  ['between two lifetimes', tokens(15, 30), '15 min'],
-  ['after all lifetimes', tokens(120, Infinity), '31 days'],
-  ['between two lifetimes, beside heartbeats', tokens(25, 30, 5000), '24.5 min'],
-])('a request begins %s, also in a replay', async (_, checked, pause) => {
-  const { counterexample } = await check(checked);
-  expect(counterexample?.text).toContain(`after a pause of ${pause}`);
-  const replay = await check(checked, { schedule: counterexample?.trace.schedule ?? [] });
-  expect(replay.counterexample?.text).toBe(counterexample?.text);
-});
-
-test('a token that is renewed in time holds', async () => {
-  expect((await check(tokens(30, 30))).verdict).toBe('HOLDS');
-});
-
-test('a pass says that heartbeats have put a lifetime out of reach', async () => {
-  const { verdict, reexecution } = await check(tokens(20_000, 30_000, 15_000));
-  expect(verdict).toBe('HOLDS');
-  expect(reexecution?.caveats.join()).toContain('it was not tried that late');
-});

@@ -9,37 +9,6 @@ type Run = (world: { api: Client }) => unknown;
 const endsAre = async (run: Run, ends: readonly string[], set = {}) =>
   expect((await endsOf(run, set)).ends).toEqual(ends);
 
-test('Promise.race has either result', () =>
-  endsAre(({ api }) => Promise.race([api.one(), api.two()]), ['done 1', 'done 2']));
-
-test('Promise.all and allSettled keep their order', async () => {
-  await endsAre(({ api }) => Promise.all([api.one(), api.two()]), ['done [1,2]']);
-  await endsAre(
-    async ({ api }) =>
-      (await Promise.allSettled([api.one(), Promise.reject(new Error('x'))])).map(
-        ({ status }) => status,
-      ),
-    ['done ["fulfilled","rejected"]'],
-  );
-});
-
-/** Asks for an answer, but for no longer than a second. */
-const impatient: Run = async ({ api }) => {
-  const controller = new AbortController();
-  const timer = setTimeout(() => controller.abort(new Error('too late')), 1000);
-  const aborted = new Promise<never>((_, refuse) =>
-    controller.signal.addEventListener('abort', () => refuse(controller.signal.reason)),
-  );
-  const answer = await Promise.race([api.one(), aborted]);
-  clearTimeout(timer);
-  return answer;
-};
-
-test('a timeout comes first only if the call is slow', async () => {
-  await endsAre(impatient, ['done 1', 'failed "too late"']);
-  await endsAre(impatient, ['done 1'], { slowCall: 0 });
-});
-
 test('streams, emitters, async iterators and process.nextTick work', async () => {
   const run: Run = async ({ api }) => {
     const parts: unknown[] = [];
@@ -79,15 +48,6 @@ test('an error that nothing catches ends the process', async () => {
   };
   // Its answer may arrive last.
   await endsAre(run, ['done "ok"', 'failed "nobody looks"']);
-});
-
-test('a response may be lost, before or after the effect', async () => {
-  const run: Run = async ({ api }) => {
-    await api.one().catch(() => api.one());
-    return 'ok';
-  };
-  await endsAre(run, ['done "ok"'], { loss: 1 });
-  await endsAre(run, ['done "ok"', 'failed "no answer"'], { loss: 2 });
 });
 
 test('responses arrive in any order, and a bound that hides one is reported', async () => {

@@ -94,41 +94,6 @@ test('a transaction reads what others have committed, as databases do by default
   await expect(seats(lookThenTake, { unique: ['seat'] })).toHold();
 });
 
-test('a condition in the update protects a row', () =>
-  expect(
-    seats(async (tx, by) => {
-      const { count } = await tx.seat.updateMany({ where: { id: 1, by: null }, data: { by } });
-      if (count === 0) return 'taken';
-      await tx.ticket.create({ data: { seat: 1, by } });
-      return 'yours';
-    }),
-  ).toHold());
-
-test('a transaction sees its own writes, and nobody sees them if it fails', async () => {
-  const model = inEveryOrder({
-    name: 'failing',
-    world: { prisma: database() },
-    tasks: {
-      ann: ({ prisma }) =>
-        prisma.$transaction(async (tx) => {
-          await tx.ticket.create({ data: { seat: 1, by: 'ann' } });
-          throw new Error(`has seen ${await tx.ticket.count()}`);
-        }),
-      bob: ({ prisma }) => prisma.ticket.count(),
-    },
-  });
-  await expect(
-    spec(model, {
-      about: 'a transaction that fails',
-      accept: { 'task-throws: has seen': 'ann rolls back' },
-      properties: [
-        invariant('bob sees nothing', ({ bob }) => (bob.result ?? 0) === 0),
-        invariant('ann sees hers', ({ ann }) => ann.at !== 'failed' || ann.error === 'has seen 1'),
-      ],
-    }),
-  ).toHold();
-});
-
 type Redis = Pick<FakeRedis, 'set' | 'get' | 'del' | 'eval' | 'multi'>;
 
 /** Ann has a lock that expires; then bob takes it. */

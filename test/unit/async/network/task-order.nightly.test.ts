@@ -1,7 +1,6 @@
 // The declared order of the tasks decides the set-up, but not which faults and orders of requests a default search explores.
 import net from 'node:net';
 import { expect, test } from 'vitest';
-import * as programs from './programs.ts';
 import { checkNodes, ignore, outcomesOf, PORT, SERVER } from './support.ts';
 
 type Tasks = Readonly<Record<string, () => unknown>>;
@@ -62,8 +61,6 @@ const pair = {
   ann: client('ann'),
 };
 
-const trio = { server: () => void server(), ann: client('ann'), bob: client('bob') };
-
 async function expectEqualHistories(tasks: Tasks, faults: Readonly<Record<string, number>>) {
   const reset = () => {
     history = { requests: [], inFlight: 0, told: new Set() };
@@ -77,39 +74,16 @@ async function expectEqualHistories(tasks: Tasks, faults: Readonly<Record<string
   for (const other of others) expect(other).toEqual(first);
 }
 
-test('a server and a client meet the same breaks and orders of requests in either order', () =>
-  expectEqualHistories(pair, { disconnect: 1 }));
-
-test.for([
-  ['two nodes, a crash', pair, { crash: 1 }],
-  ['three nodes, a break', trio, { disconnect: 1 }],
-] as const)('so do %s', { tags: ['full'] }, ([, tasks, faults]) =>
-  expectEqualHistories(tasks, faults),
+test.each([{ disconnect: 1 }, { crash: 1 }])(
+  'a server and a client meet the same faults and orders of requests in either order: %j',
+  (faults) => expectEqualHistories(pair, faults),
 );
 
-/** The server gets a request too, so that the declared order of the tasks changes that of the requests. */
-test.for([
-  ['a split character', programs.splitCharacter, 'é', 0],
-  ['merged writes', programs.mergedWrites, 'a|b', 0],
-  ['a dropped rest', programs.droppedRest, 'one|two', 0],
-  ['a torn line', programs.tornLine, 'valid', 1],
-  ['a retried payment', programs.retriedPayment, '1 charged', 1],
-  ['a silent listener', programs.silentListener, 'price 2', 1],
-] as const)('either order finds %s', { tags: ['full'] }, async ([, program, right, disconnect]) => {
-  let instance = program(false);
-  const tasks = {
-    server: () => instance.server().listen(PORT) && { idle: ignore },
-    client: () => ({ act: instance.client(PORT) }),
-  };
-  const reset = () => {
-    instance = program(false);
-  };
-  const isRight = () => instance.outcome() === right;
-  for (const order of ordersOf(tasks)) {
-    const { verdict } = await checkNodes(beginningWith(reset, order), isRight, { disconnect });
-    expect(verdict).toBe('VIOLATED');
-  }
-});
+test('so do three nodes', () =>
+  expectEqualHistories(
+    { server: () => void server(), ann: client('ann'), bob: client('bob') },
+    { disconnect: 1 },
+  ));
 
 test('a listener misses a silent break, although its own request comes last by default', async () => {
   let [isBroken, isTold] = [false, false];

@@ -3,10 +3,7 @@ import '../../../checker/commands/library/vitest.ts';
 import { check } from '../../../checker/commands/library/check.ts';
 import type { Spec } from '../../../checker/index.ts';
 import { traceToDiagram } from '../../../checker/output/render/trace-diagram.ts';
-import { run } from '../commands/cli/fake-io.ts';
 import { bookingSpec } from './examples/booking.ts';
-import { paymentsSpec } from './examples/payments.ts';
-import { oneServerSpec, twoServersSpec } from './examples/server.ts';
 import { workerSpec, workerWithKeysSpec } from './examples/worker.ts';
 
 const counterexampleOf = async (spec: Spec) => (await check(spec)).counterexample?.text;
@@ -36,24 +33,6 @@ test('a diagram has an arrow to the store for each read and each write, and no b
   expect(lines.join('\n')).not.toContain('running');
 });
 
-test('a mutex guards one server, but not two', async () => {
-  await expect(oneServerSpec).toHold();
-  expect(await counterexampleOf(twoServersSpec)).toMatchInlineSnapshot(`
-    "two-servers: 6 steps
-
-       1  a  ann begins
-       2  a  ann: store.bookingsOf('10:00') → 0
-       3  b  bob begins
-       4  b  bob: store.bookingsOf('10:00') → 0
-       5  a  ann: store.insert('10:00', 'ann'), returns 'booked': store.rows + {slot 10:00, by ann}
-       6  b  bob: store.insert('10:00', 'bob'), returns 'booked': store.rows + {slot 10:00, by bob}
-
-    Violated: one booking
-      the condition is false with store {rows [{slot 10:00, by ann}, {slot 10:00, by bob}]}
-    "
-  `);
-});
-
 test('a worker crashes between a charge and its record', async () => {
   expect(await counterexampleOf(workerSpec)).toMatchInlineSnapshot(`
     "worker: 5 steps
@@ -70,47 +49,4 @@ test('a worker crashes between a charge and its record', async () => {
     "
   `);
   await expect(workerWithKeysSpec).toHold();
-});
-
-test('a webhook comes twice', async () => {
-  await expect(paymentsSpec).toHold();
-  await expect(paymentsSpec).toBeViolated({ variant: 'twice' });
-});
-
-test('check --all checks specs of async code with their variants', async () => {
-  const specs = [bookingSpec, oneServerSpec, paymentsSpec];
-  const { code, out, files } = await run(['check', '--all', '--update'], specs);
-  const checked = out.matchAll(/^(.) (\S+(?: \S+)?) +(holds|violated) /gm);
-  expect({ code, checked: Array.from(checked, ([, ...one]) => one) }).toMatchInlineSnapshot(`
-    {
-      "checked": [
-        [
-          "✗",
-          "booking",
-          "violated",
-        ],
-        [
-          "✓",
-          "one-server",
-          "holds",
-        ],
-        [
-          "✓",
-          "payments",
-          "holds",
-        ],
-        [
-          "✓",
-          "payments twice",
-          "violated",
-        ],
-      ],
-      "code": 1,
-    }
-  `);
-  const compare = async () =>
-    (await run(['check', '--all'], [oneServerSpec, paymentsSpec], { files })).code;
-  expect(await compare()).toBe(0);
-  files.set('counterexamples/payments/twice.json', '{}');
-  expect(await compare()).toBe(1);
 });

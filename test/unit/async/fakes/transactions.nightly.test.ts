@@ -1,62 +1,15 @@
 import { expect, test } from 'vitest';
 import { FakeTable, fakePrisma } from '../../../../checker/index.ts';
+import {
+  add,
+  addOne,
+  database,
+  inTransaction,
+  outcomes,
+  type Prisma,
+  type Work,
+} from './accounts.ts';
 import { outcomesOf, sleep, type Task } from './outcomes.ts';
-
-interface Account {
-  id: number;
-  name: string;
-  points: number;
-}
-
-/** Its methods use `rows` directly, or several built-in statements. */
-class Accounts extends FakeTable<Account> {
-  async double(id: number) {
-    for (const row of this.rows) if (row.id === id) row.points *= 2;
-  }
-  async addToAll(points: number) {
-    this.rows = this.rows.map((row) => ({ ...row, points: row.points + points }));
-  }
-  async upsert(args: { where: { name: string }; create: Partial<Account>; update: object }) {
-    const { where, create, update } = args;
-    const row = await this.findUnique({ where });
-    return row ? this.update({ where, data: update }) : this.create({ data: create });
-  }
-}
-
-const database = () =>
-  fakePrisma({
-    account: new Accounts({
-      rows: [
-        { id: 1, name: 'ann', points: 1 },
-        { id: 2, name: 'bob', points: 1 },
-      ],
-      unique: ['name'],
-    }),
-  });
-
-type Prisma = ReturnType<typeof database>;
-type Work = (accounts: Accounts) => Promise<unknown>;
-
-const outcomes = (tasks: readonly Task<Prisma>[], set = {}) =>
-  outcomesOf(database(), tasks, {
-    set,
-    describe: ({ account }) => account.rows.map(({ points }) => points),
-  });
-
-const inTransaction =
-  (work: Work, isolationLevel?: string): Task<Prisma> =>
-  (prisma) =>
-    prisma.$transaction(({ account }) => work(account), { isolationLevel });
-
-const add = async (accounts: Accounts, id: number, increment = 1) =>
-  void (await accounts.update({ where: { id }, data: { points: { increment } } }));
-
-const addOne: Work = (accounts) => add(accounts, 1);
-
-const readThenWrite: Work = async (accounts) => {
-  const { points } = (await accounts.findUnique({ where: { id: 1 } }))!;
-  await accounts.update({ where: { id: 1 }, data: { points: points + 1 } });
-};
 
 test('a write waits for the lock on its row, also outside a transaction', async () => {
   const single: Task<Prisma> = ({ account }) => addOne(account);
@@ -87,25 +40,6 @@ test('either member of a deadlock can be its victim', async () => {
     '- P2034 [0,2]',
     'P2034 - [2,0]',
   ]);
-});
-
-test.each([
-  ['ReadCommitted', ['- - [2,1]', '- - [3,1]']],
-  ['RepeatableRead', ['- - [3,1]', '- P2034 [2,1]', 'P2034 - [2,1]']],
-  ['Serializable', ['- - [3,1]', '- P2034 [2,1]', 'P2034 - [2,1]']],
-])('a read followed by a write at %s', async (level, expected) => {
-  const task = inTransaction(readThenWrite, level);
-  expect(await outcomes([task, task])).toEqual(expected);
-});
-
-test('only Serializable prevents write skew', async () => {
-  const leave = (id: number, level: string) =>
-    inTransaction(async (accounts) => {
-      if ((await accounts.count({ where: { points: 1 } })) === 2) await add(accounts, id, -1);
-    }, level);
-  const both = (level: string) => outcomes([leave(1, level), leave(2, level)]);
-  expect(await both('RepeatableRead')).toContain('- - [0,0]');
-  expect(await both('Serializable')).not.toContain('- - [0,0]');
 });
 
 test('overlapping serializable transactions may fail even on different rows, and a retry succeeds', async () => {

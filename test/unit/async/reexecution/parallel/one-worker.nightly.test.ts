@@ -82,7 +82,7 @@ const modelOf = (a: Steps, b: Steps) =>
     tasks: { a: taskOf('a', a), b: taskOf('b', b) },
   });
 
-async function compareRandomPrograms(numRuns: number): Promise<void> {
+test('random programs have the result of one worker', async () => {
   let [all, filtered] = [0, 0];
   await fc.assert(
     fc.asyncProperty(programs, async ({ a, b, forbidden, set }) => {
@@ -101,14 +101,10 @@ async function compareRandomPrograms(numRuns: number): Promise<void> {
       all += result.states;
       for (const count of result.threads?.expansions ?? []) filtered += count;
     }),
-    { numRuns, endOnFailure: true },
+    { numRuns: 40, endOnFailure: true },
   );
   expect(filtered).toBeGreaterThan(all / 2);
-}
-
-test('random programs have the result of one worker', () => compareRandomPrograms(5));
-
-test('and so do more of them', { tags: ['full'] }, () => compareRandomPrograms(40));
+});
 
 describe.each(Object.entries({ tornLine, retriedPayment, silentListener }))('%s', (_, program) => {
   test.each([false, true])(

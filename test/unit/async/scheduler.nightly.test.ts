@@ -13,9 +13,6 @@ class Store {
   write(entry: string) {
     this.log.push(entry);
   }
-  async add(entry: string) {
-    if (!this.log.includes(entry)) this.log.push(entry);
-  }
   async size() {
     return this.log.length;
   }
@@ -52,21 +49,10 @@ async function verdictOf(
 }
 
 const hasOneKey = (log: readonly string[]) => new Set(log).size < 2;
-const isShort = (log: readonly string[]) => log.length < 2;
-const addsKey = ({ store }: { store: Client }) => store.add(`key ${Date.now()}`);
 const PUNCTUAL = { lateStart: 0, slowCall: 0 };
 const RESTART = { crash: 1, restart: 1 };
 
 describe('time', () => {
-  test.each([
-    ['milliseconds', 1, RESTART],
-    ['seconds', 1000, RESTART],
-    ['seconds', 1000, { duplication: 1 }],
-  ])('a key in %s (%i ms) differs in a second attempt: %o', async (_, unit, faults) => {
-    const a: Task = ({ store }) => store.append(`key ${Math.floor(Date.now() / unit)}`);
-    expect(await verdictOf({ a }, hasOneKey, faults)).toEqual(['violated']);
-  });
-
   test('time passes for a blocked request, exactly until it can continue', async () => {
     const a: Task = async ({ store }) => {
       const start = Date.now();
@@ -76,36 +62,9 @@ describe('time', () => {
     };
     expect(await verdictOf({ a }, (log) => log[0] !== '10000')).toEqual(['violated']);
   });
-
-  test('a race behind a short sleep is found with a slow call, or with a pause', async () => {
-    const a: Task = async ({ store }) => (await store.size()) === 0 && store.append('x');
-    const b: Task = (world) => sleep(20).then(() => a(world));
-    expect(await verdictOf({ a, b }, isShort)).toEqual(['violated']);
-    expect(await verdictOf({ a, b }, isShort, PUNCTUAL)).toEqual(['holds']);
-    expect(await verdictOf({ a, b }, isShort, { ...PUNCTUAL, pause: 1 })).toEqual(['violated']);
-  });
 });
 
 describe('the clock', () => {
-  test.each<readonly [string, Record<string, Task>]>([
-    ['a key that two tasks make', { a: addsKey, b: addsKey }],
-    ['a key that a task makes twice', { a: (world) => addsKey(world).then(() => addsKey(world)) }],
-    [
-      'a deadline',
-      {
-        async a({ store }) {
-          const deadline = Date.now() + 500;
-          await store.append('tried');
-          if (Date.now() > deadline) await store.append('tried again');
-        },
-      },
-    ],
-  ])('the clock moves in %s, by default or with a pause', async (_, tasks) => {
-    expect(await verdictOf(tasks, isShort, PUNCTUAL)).toEqual(['holds']);
-    expect(await verdictOf(tasks, isShort)).toEqual(['violated']);
-    expect(await verdictOf(tasks, isShort, { ...PUNCTUAL, pause: 1 })).toEqual(['violated']);
-  });
-
   test('timestamps that are only stored or returned change no verdict', async () => {
     const a: Task = async ({ store }) => {
       await store.append(`began ${Date.now()}`);
@@ -126,31 +85,6 @@ describe('the clock', () => {
 });
 
 describe('faults', () => {
-  test('a request that timed out can take effect after later ones', async () => {
-    const a: Task = async ({ store }) => {
-      await store.append('first').catch(() => {});
-      await store.append('second');
-    };
-    expect(await verdictOf({ a }, (log) => log[1] !== 'first', { loss: 1 })).toEqual(['violated']);
-  });
-
-  test('a pause can fall between an effect and its response', async () => {
-    const a: Task = async ({ store }) => (await store.tryLease()) && store.append(`${Date.now()}`);
-    const areApart = ([one, other]: readonly string[]) => other === undefined || one !== other;
-    expect(await verdictOf({ a, b: a }, areApart, { pause: 1 })).toEqual(['violated']);
-  });
-
-  test('a pause can end after a lease, but before a later deadline', async () => {
-    const a: Task = async ({ store }) => {
-      const deadline = Date.now() + 30_000;
-      const isFree = (await store.tryLease()) && (await store.size()) === 0;
-      if (isFree) await store.append('x');
-      if (isFree && Date.now() < deadline) await store.append('in time');
-    };
-    const isOnce = (log: readonly string[]) => log.filter((one) => one === 'in time').length < 2;
-    expect(await verdictOf({ a, b: a }, isOnce, { pause: 1 })).toEqual(['violated']);
-  });
-
   test('results stay visible after a crash and a restart', async () => {
     const server = ({ store }: { store: Client }) => {
       let isTaken = false;

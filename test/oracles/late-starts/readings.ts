@@ -1,13 +1,8 @@
 /** Programs whose bugs need time to pass before a reading of the clock, with no timer that would end the wait. */
 
-import { describe, expect, test } from 'vitest';
-import { CYCLE, PHASES, timeOfPhase } from '../../../checker/async/tasks/moments.ts';
-import { check } from '../../../checker/commands/library/check.ts';
-import { matchers } from '../../../checker/commands/library/matchers.ts';
-import { type Program, program, sleep } from './programs.ts';
-import { checkProgram, specOfProgram } from './specs.ts';
+import { program, sleep } from './programs.ts';
 
-class Audit {
+export class Audit {
   lines: string[] = [];
   async write(line: string) {
     this.lines.push(line);
@@ -26,7 +21,7 @@ class Bank {
   }
 }
 
-const token = program({
+const expiryInToken = program({
   about: 'a transfer is complete although its token expires',
   world: () => ({ bank: new Bank() }),
   tasks: {
@@ -39,7 +34,7 @@ const token = program({
   isOk: ({ bank }, results) => !('ann' in results) || bank.total === 0,
 });
 
-const memoryTtl = program({
+const lifetimeInMemory = program({
   about: 'an entry that was present is not read after it has expired',
   world: () => ({ audit: new Audit() }),
   tasks: {
@@ -69,7 +64,7 @@ const midnight = program({
   isOk: ({ audit }) => new Set(audit.lines).size <= 1,
 });
 
-const LEASE = 30_000;
+export const LEASE = 30_000;
 
 class Leases {
   until = 0;
@@ -154,7 +149,7 @@ const checkedBeforeSleep = program({
   isOk: (_, { ann }) => ann !== false,
 });
 
-const twoExpiries = program({
+const betweenStoredExpiries = program({
   about: 'a session does not outlive its index',
   world: () => ({ audit: new Audit() }),
   tasks: {
@@ -168,7 +163,7 @@ const twoExpiries = program({
   isOk: (_, { ann }) => ann !== true,
 });
 
-const hiddenWindow = program({
+const betweenEndsThatAgree = program({
   about: 'a session in memory does not outlive its index',
   world: () => ({ audit: new Audit() }),
   tasks: {
@@ -198,95 +193,21 @@ const onDate = (isSpecial: (date: Date) => boolean) =>
     isOk: (_, { ann }) => ann !== 'lost',
   });
 
-/** Each with the largest `longestCall` that its report prints. */
-const BROKEN: Readonly<Record<string, readonly [Program, number]>> = {
-  'an expiry inside a token': [token, 299_999],
-  'a lifetime in memory': [memoryTtl, 59_999],
-  midnight: [midnight, 0],
-  "a lease by the fake's clock": [leader(false), LEASE - 1],
-  'a lease by the clocks of the tasks': [leader(true), LEASE - 1],
-  'a lease that is counted from the response': [countedFromResponse, 0],
-  'a key that is forgotten': [retry(1e9), 58_999],
-  'a window between two hidden lifetimes': [retry(120_000), 58_999],
-  'a window between two ends that agree': [hiddenWindow, 300_000],
-  'a window between two stored expiries': [twoExpiries, 60_000],
-  'a reading in the callback of a timer': [checkedBeforeSleep, LEASE - 101],
+export const DATES = {
+  sunday: onDate((date) => date.getUTCDay() === 0),
+  minute17: onDate((date) => date.getUTCMinutes() === 17),
 };
 
-/** The corrections that every change must leave without a false alarm under slow calls. */
-const IN_GATE = new Set<Program>([memoryTtl, countedFromResponse, twoExpiries, checkedBeforeSleep]);
-
-test.each([Date.UTC(2030, 0), 1_799_443_200_000, 1_799_999_999_999])(
-  'the sample of dates after %i is complete',
-  (origin) => {
-    const dates = PHASES.map((phase) => new Date(origin + timeOfPhase(phase, 0, origin)));
-    const countOf = (partOf: (date: Date) => number) => new Set(dates.map(partOf)).size;
-    expect(countOf((date) => date.getUTCMinutes())).toBe(60);
-    expect(countOf((date) => date.getUTCHours())).toBe(24);
-    expect(countOf((date) => date.getUTCDay())).toBe(7);
-    expect(dates.filter((date) => +date <= origin || +date > origin + CYCLE)).toEqual([]);
-  },
-);
-
-describe.each([false, true])('live: %s', (isLive) => {
-  test.each(Object.entries(BROKEN))(
-    '%s is found, and its line excludes it',
-    async (_, [broken, longestCall]) => {
-      const subject = specOfProgram(broken, { isFixed: false, isLive });
-      const { message } = await matchers.toHold.call({ isNot: false }, subject);
-      const line = longestCall > 0 ? `longestCall: ${longestCall}` : 'slowCall: 0';
-      expect(message()).toContain(`\nfaults: { ${line} },`);
-      expect((await check(subject, { set: { longestCall } })).verdict).toBe('HOLDS');
-      expect((await check(subject, { set: { longestCall: longestCall + 1 } })).verdict).toBe(
-        'VIOLATED',
-      );
-    },
-  );
-
-  for (const [name, [broken]] of Object.entries(BROKEN))
-    test(`the correction of ${name} holds`, {
-      tags: IN_GATE.has(broken) ? [] : ['full'],
-    }, async () => {
-      expect((await checkProgram(broken, { isFixed: true, isLive })).verdict).toBe('HOLDS');
-    });
-
-  test.each([
-    [/, on Sun, .* UTC/, (date: Date) => date.getUTCDay() === 0],
-    [/, on .* \d\d:17 UTC/, (date: Date) => date.getUTCMinutes() === 17],
-  ])('a bug that needs a date is found: %s', async (line, isSpecial) => {
-    const { counterexample } = await checkProgram(onDate(isSpecial), { isFixed: false, isLive });
-    expect(counterexample?.text).toMatch(line);
-  });
-
-  test('a pause strikes a task that only sleeps', async () => {
-    const cron = program({
-      about: 'a reminder is sent in its minute',
-      world: () => ({ audit: new Audit() }),
-      tasks: {
-        async ann({ audit }) {
-          const due = Date.now() + 60_000;
-          await sleep(60_000);
-          await audit.write(Date.now() - due < 60_000 ? 'sent' : 'skipped');
-        },
-      },
-      isOk: ({ audit }) => !audit.lines.includes('skipped'),
-    });
-    const verdictWith = async (pause: number) =>
-      (await checkProgram(cron, { isFixed: false, isLive, set: { pause } })).verdict;
-    expect([await verdictWith(0), await verdictWith(1)]).toEqual(['HOLDS', 'VIOLATED']);
-  });
-
-  test('longestCall limits one call whatever the budget, but no pause', async () => {
-    const verdictWith = async (set: Record<string, number>) =>
-      (
-        await checkProgram(memoryTtl, {
-          isFixed: false,
-          isLive,
-          set,
-          faults: { longestCall: 40_000 },
-        })
-      ).verdict;
-    expect(await verdictWith({ slowCall: 3 })).toBe('HOLDS');
-    expect(await verdictWith({ pause: 1 })).toBe('VIOLATED');
-  });
-});
+export const READINGS = {
+  expiryInToken,
+  lifetimeInMemory,
+  midnight,
+  leaseOfFake: leader(false),
+  leaseOfTasks: leader(true),
+  countedFromResponse,
+  forgottenKey: retry(1e9),
+  betweenHiddenLifetimes: retry(120_000),
+  betweenEndsThatAgree,
+  betweenStoredExpiries,
+  checkedBeforeSleep,
+};

@@ -1,4 +1,4 @@
-/** The budget `lateStart` with fakes, in both executors. `test/oracles/late-starts/` has everyday programs. */
+/** What the budget `lateStart` leaves out, and how it is set, in both executors. `broken.test.ts` has the bugs that it finds. */
 
 import { describe, expect, test } from 'vitest';
 import { check } from '../../../checker/commands/library/check.ts';
@@ -16,23 +16,19 @@ import {
   weak,
 } from '../../../checker/index.ts';
 import { checkCommand, run } from '../commands/cli/fake-io.ts';
-
-const sleep = (milliseconds: number) => new Promise((resolve) => setTimeout(resolve, milliseconds));
-
-class Store {
-  values: Record<string, unknown> = {};
-  async get(key: string) {
-    return this.values[key];
-  }
-  async set(key: string, value: unknown) {
-    this.values[key] = value;
-  }
-}
-
-type Tasks = Readonly<Record<string, (world: { store: Pick<Store, 'get' | 'set'> }) => unknown>>;
+import {
+  NO_BUG,
+  oncePerDay,
+  Store,
+  sleep,
+  specOfTasks,
+  type Task,
+  type Tasks,
+  ticking,
+} from './programs.ts';
+import { expectCounts, RESTART, type Row } from './rows.ts';
 
 const about = 'requests that begin later';
-const NO_BUG = 'no bug is stored';
 const LIMIT = 'A late start waited for at most 5 timers, so nothing began after a later one.';
 
 const EXECUTORS = [
@@ -42,55 +38,11 @@ const EXECUTORS = [
 
 const specsWith =
   (isLive: boolean) =>
-  (tasks: Tasks, { parameters = {}, ...fields }: Record<string, object> = {}): Spec => {
-    const definition = { name: 'late', tasks, parameters: parameters as Record<never, never> };
-    const model = isLive
-      ? inEveryOrder({ ...definition, world: () => ({ store: new Store() }) })
-      : inEveryOrder({ ...definition, world: { store: new Store() } });
-    const properties = [
-      invariant(NO_BUG, (state) => !(state as { store: Store }).store.values['bug']),
-    ];
-    // The two models have different types.
-    return spec(model as never, { about, properties, faults: { slowCall: 0 }, ...fields } as never);
-  };
-
-const verdictsOf = (one: Spec, budgets: readonly number[], set = {}) =>
-  Promise.all(
-    budgets.map(async (lateStart) => (await check(one, { set: { ...set, lateStart } })).verdict),
-  );
-
-/** Its request fails after `ticks` ticks of an interval. */
-const ticking = (ticks: number): Tasks => ({
-  server({ store }) {
-    let count = 0;
-    const interval = setInterval(() => count++, 1000);
-    return {
-      async stop() {
-        clearInterval(interval);
-        await store.set('bug', count >= ticks);
-      },
-    };
-  },
-});
-
-/** It stores its time in a form that Holds does not recognise. */
-const oncePerDay: Tasks[string] = async ({ store }) => {
-  const last = await store.get('last');
-  if (last !== undefined && Date.now() - Date.parse(String(last)) > 86_400_000)
-    await store.set('bug', true);
-  await store.set('last', new Date().toISOString());
-};
+  (tasks: Tasks, fields: Record<string, object> = {}): Spec =>
+    specOfTasks(isLive, tasks, { faults: { slowCall: 0 }, ...fields });
 
 describe.each(EXECUTORS)('the limit of five timers, with %s', (_, isLive) => {
   const specOf = specsWith(isLive);
-
-  test('one unit lasts for five timers, and the next unit for five more', async () => {
-    expect(await verdictsOf(specOf(ticking(5)), [0, 1])).toEqual(['HOLDS', 'VIOLATED']);
-    expect(await verdictsOf(specOf(ticking(6)), [1, 2], { preemptions: 9 })).toEqual([
-      'HOLDS',
-      'VIOLATED',
-    ]);
-  });
 
   test('a pass says that it met this limit, which prunes nothing', async () => {
     const options = ['--set', 'lateStart=1,preemptions=9'];
@@ -119,37 +71,9 @@ describe.each(EXECUTORS)('the limit of five timers, with %s', (_, isLive) => {
 describe.each(EXECUTORS)('the executions, with %s', (_, isLive) => {
   const specOf = specsWith(isLive);
 
-  test('no timer fires late, no call stalls, and a late task has its whole timeout', async () => {
-    const timed: Tasks[string] = async ({ store }) => {
-      const start = Date.now();
-      await Promise.race([store.get('key'), sleep(20).then(() => store.get('key'))]);
-      // No wait for this expiry may pass the timer.
-      await store.set('until', start + 600_000);
-      const afterCall = Date.now();
-      await sleep(50);
-      if (afterCall !== start || Date.now() !== start + 50) await store.set('bug', true);
-    };
-    expect(await verdictsOf(specOf({ ann: timed, bob: timed }), [2])).toEqual(['HOLDS']);
-  });
-
-  test('all tasks can be late, even if nothing has read the clock yet', async () => {
-    const buy: Tasks[string] = async ({ store }) => {
-      await store.get('price');
-      await store.set('bug', new Date().getUTCDate() > 1);
-    };
-    expect(await verdictsOf(specOf({ ann: buy }), [0, 1])).toEqual(['HOLDS', 'VIOLATED']);
-  });
-
-  test('a task can begin days after another has ended', async () => {
-    const both = specOf({ ann: oncePerDay, bob: oncePerDay });
-    expect(await verdictsOf(both, [0, 1])).toEqual(['HOLDS', 'VIOLATED']);
-    const { counterexample } = await check(both, { set: { lateStart: 1 } });
-    expect(counterexample?.text).toMatch(/1 day 1 ms pass before (ann|bob) begins/);
-  });
-
   test('the longest late start ends with the first month that ends more than 30 days later', async () => {
     const dates = new Set<string>();
-    const ann: Tasks[string] = ({ store }) =>
+    const ann: Task = ({ store }) =>
       store.get('key').then(() => store.set('date', new Date().toISOString()));
     const note = (state: unknown) =>
       dates.add(String((state as { store: Store }).store.values['date'])).size > 0;
@@ -161,45 +85,6 @@ describe.each(EXECUTORS)('the executions, with %s', (_, isLive) => {
         .at(-1),
     ).toBe('2030-01-31T23:59:59.999Z');
   });
-
-  test('a task that sleeps first can begin days later', async () => {
-    const sleeper: Tasks[string] = (world) => sleep(100).then(() => oncePerDay(world));
-    const both = specOf({ ann: sleeper, bob: sleeper });
-    expect(await verdictsOf(both, [0, 1])).toEqual(['HOLDS', 'VIOLATED']);
-  });
-
-  test.each([{ duplication: 1 }, { crash: 1, restart: 1 }])('so can a repeat: %o', async (set) => {
-    const ann: Tasks[string] = (world) =>
-      Promise.resolve(oncePerDay(world)).then(() => world.store.get('last'));
-    expect(await verdictsOf(specOf({ ann }), [0, 1], set)).toEqual(['HOLDS', 'VIOLATED']);
-  });
-});
-
-describe.each(EXECUTORS)('the moments, with %s', (_, isLive) => {
-  const specOf = specsWith(isLive);
-
-  test('a request can begin partway through a timer', async () => {
-    const server: Tasks[string] = ({ store }) => {
-      const start = Date.now();
-      setTimeout(() => {}, 1000);
-      return { ann: () => store.set('bug', Date.now() - start === 500) };
-    };
-    expect(await verdictsOf(specOf({ server }), [0, 1])).toEqual(['HOLDS', 'VIOLATED']);
-  });
-
-  test('a sliding expiry needs two units', async () => {
-    const shop: Tasks[string] = async ({ store }) => {
-      await store.set('cart', Date.now() + 600_000);
-      await store.set('reservation', Date.now() + 600_000);
-      const isValid = async (key: string) => Number(await store.get(key)) > Date.now();
-      return {
-        browse: async () => (await isValid('cart')) && store.set('cart', Date.now() + 600_000),
-        pay: async () =>
-          store.set('bug', (await isValid('cart')) && !(await isValid('reservation'))),
-      };
-    };
-    expect(await verdictsOf(specOf({ shop }), [1, 2])).toEqual(['HOLDS', 'VIOLATED']);
-  });
 });
 
 describe.each(EXECUTORS)('the setting, with %s', (_, isLive) => {
@@ -207,7 +92,9 @@ describe.each(EXECUTORS)('the setting, with %s', (_, isLive) => {
 
   test('it is 1 by default, and a pass without it lists it', async () => {
     const plain = specOf({ ann: oncePerDay, bob: oncePerDay });
-    expect((await check(plain)).verdict).toBe('VIOLATED');
+    expect((await check(plain)).counterexample?.text).toMatch(
+      /1 day 1 ms pass before (ann|bob) begins/,
+    );
     const { text } = await checkCommand(plain, '--set=lateStart=0');
     expect(text).toMatch(/Not checked: [^.]*, late starts/);
     const json = JSON.parse(
@@ -241,7 +128,7 @@ describe.each(EXECUTORS)('the setting, with %s', (_, isLive) => {
     });
     const before = [specOf(ticking(6), set(1))];
     const { files } = await run(['check', '--all', '--update'], before);
-    const replay = await run(['replay', 'counterexamples/late/later.json'], before, { files });
+    const replay = await run(['replay', 'counterexamples/store/later.json'], before, { files });
     expect(replay.out).toContain('confirmed');
     const after = await run(['check', '--all'], [specOf(ticking(6), set())], { files });
     expect(after.out).toContain('lateStart went from 1 to 0');
@@ -280,11 +167,11 @@ describe.each(EXECUTORS)('other uses, with %s', (_, isLive) => {
   });
 
   test('a trace ends with the calls that are still pending', async () => {
-    const ann: Tasks[string] = async ({ store }) => {
+    const ann: Task = async ({ store }) => {
       await store.set('bug', true);
       await store.set('bug', false);
     };
-    const bob: Tasks[string] = ({ store }) => store.get('bug');
+    const bob: Task = ({ store }) => store.get('bug');
     const { counterexample } = await check(specOf({ ann, bob }));
     expect(counterexample?.text.split('\n').filter((line) => line.includes('…'))).toEqual([
       "   …  ann  store.set('bug', false) was called, but has not taken effect",
@@ -348,4 +235,35 @@ test('a request can begin partway through the lifetime of a key in FakeRedis', a
   expect((await check(cart)).counterexample?.text).toContain(
     '5 min pass before shop.browse and shop.pay begin',
   );
+});
+
+describe('broken programs with long searches', () => {
+  const FAST = { slowCall: 0 };
+
+  const sleeper: Task = (world) => sleep(100).then(() => oncePerDay(world));
+
+  const repeated: Task = (world) =>
+    Promise.resolve(oncePerDay(world)).then(() => world.store.get('last'));
+
+  const shop: Task = async ({ store }) => {
+    await store.set('cart', Date.now() + 600_000);
+    await store.set('reservation', Date.now() + 600_000);
+    const isValid = async (key: string) => Number(await store.get(key)) > Date.now();
+    return {
+      browse: async () => (await isValid('cart')) && store.set('cart', Date.now() + 600_000),
+      pay: async () => store.set('bug', (await isValid('cart')) && !(await isValid('reservation'))),
+    };
+  };
+
+  test.each<Row>([
+    ['a task that sleeps first begins days later', [59, 44], { ann: sleeper, bob: sleeper }, FAST],
+    ['so does a duplicate', [179, 43], { repeated }, { ...FAST, duplication: 1 }],
+    ['so does a restart', [125, 27], { repeated }, { ...FAST, ...RESTART }],
+    [
+      'a request extends a lifetime, and another comes late too',
+      [2606, 138],
+      { shop },
+      { ...FAST, lateStart: 2 },
+    ],
+  ])('%s', expectCounts);
 });

@@ -66,26 +66,26 @@ test('two children give the report of one worker, and the pass names what they m
   expect(text).toContain('Each child process had its own module variables');
 });
 
-test('a call that each process makes once is rejected', { tags: ['full'] }, async () => {
+test('a call that each process makes once is rejected', async () => {
   const { code, text } = await checkInParallel(['once', '--set', 'preemptions=3']);
   expect(code).toBe(2);
   expect(text).toContain('the same schedule takes a different course');
 });
 
-test('a violation is found although the children die', { tags: ['full'] }, async () => {
+test('a violation is found although the children die', async () => {
   const { code, text } = await checkInParallel(['killed']);
   expect(code).toBe(1);
   expect(text).toContain('because of the loss of its child processes');
 });
 
-test('the time limit ends a search that waits for its children', { tags: ['full'] }, async () => {
+test('the time limit ends a search that waits for its children', async () => {
   const { code, text } = await checkInParallel(['slow', '--max-seconds', '12']);
   expect(code).toBe(3);
   expect(text).toContain('INCONCLUSIVE');
   expect(text).not.toMatch(/did not (return|finish)/);
 });
 
-test('Ctrl-C ends a search that waits for its children', { tags: ['full'] }, async () => {
+test('Ctrl-C ends a search that waits for its children', async () => {
   let interrupted: Promise<unknown> | undefined;
   const { code, text } = await checkInParallel(['slow'], (command) => {
     interrupted ??= vi
