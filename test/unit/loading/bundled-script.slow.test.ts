@@ -6,7 +6,11 @@ test.skipIf(process.platform === 'win32')(
   async () => {
     createProject(LAYOUTS['an installed project']);
     await expectChangesToShow();
-    write('specs/node_modules/dep/index.js', 'module.exports = 3;');
-    expect(await check()).toContain('package 3');
+    // A new file in specs/ would rebuild the bundle anyway.
+    write('lib/index.ts', "export { default } from 'dep';");
+    write('helper.ts', "export { default } from './lib/index.ts';");
+    expect(await check()).toContain('helper 2');
+    write('lib/node_modules/dep/index.js', 'module.exports = 3;');
+    expect(await check()).toContain('helper 3');
   },
 );
