@@ -2,7 +2,9 @@
 
 import { readFileSync } from 'node:fs';
 import { describe, expect, test } from 'vitest';
+import { fileNameOf, folderOf } from '../../checker/commands/result-files/counterexample-files.ts';
 import { minBy } from '../../checker/language/collections.ts';
+import type { JsonReport } from '../../checker/output/report/json-types.ts';
 import type { SpecResults } from '../../checker/output/report/spec-results.ts';
 import { allSpecs } from '../support/all-specs.ts';
 import { checkCommand, run } from '../unit/commands/cli/fake-io.ts';
@@ -15,7 +17,9 @@ const EXPENSIVE = [
   'object-store-log',
   'paxos-three-ballots',
   'pbft',
+  'raft-snapshots',
   'viewstamped-three-views',
+  'zyzzyva',
 ];
 
 const RESULTS = 'counterexamples/results.json';
@@ -37,20 +41,20 @@ describe.each(results)('$spec', ({ spec: name, scopes, variants }) => {
     expect(variants.map((variant) => variant.name)).toEqual(Object.keys(spec.variants));
     // A variant that makes a witness unreachable has no trace.
     for (const variant of variants.filter(({ steps }) => steps !== undefined)) {
-      const file = `counterexamples/${name}/${variant.name}.json`;
+      const file = `${folderOf(name)}/${fileNameOf(variant.name)}.json`;
       const { code, out, err } = await run(['replay', file], [spec], withFile(file));
       expect(code, out + err).toBe(0);
     }
   });
 
-  test.skipIf(EXPENSIVE.includes(name))(
-    `has the saved counts in its smallest scope ${name}`,
-    async () => {
-      const { name: scope, states, transitions, depth } = minBy(scopes, costOf)!;
-      // With `--keep-going`, as with `--all`, no hunts accompany the search.
-      const options = ['--keep-going', '--format=json', ...(scope ? [`--scope=${scope}`] : [])];
-      const { out, err } = await checkCommand(spec, ...options);
-      expect(JSON.parse(out), err).toMatchObject({ outcome: 'holds', states, transitions, depth });
-    },
-  );
+  test.skipIf(EXPENSIVE.includes(name))('has the saved counts in its smallest scope', async () => {
+    const { name: scope, states, transitions, depth } = minBy(scopes, costOf)!;
+    // With `--keep-going`, as with `--all`, no hunts accompany the search.
+    const options = ['--keep-going', '--format=json', ...(scope ? [`--scope=${scope}`] : [])];
+    const { out, err } = await checkCommand(spec, ...options);
+    const report: JsonReport = JSON.parse(out);
+    expect(report, err).toMatchObject({ states, transitions, depth });
+    // One scope alone may leave a property undecided.
+    expect(report.properties.filter(({ status }) => status === 'violated')).toEqual([]);
+  });
 });
