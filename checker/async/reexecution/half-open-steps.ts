@@ -4,6 +4,7 @@
  */
 
 import { addCount } from '../../language/collections.ts';
+import { LIMITS } from '../../language/spec/async-limits.ts';
 import { currentOwner } from '../runtime/live-context.ts';
 import { builtIn } from '../runtime/shared.ts';
 import { byAge } from '../servers/contract.ts';
@@ -30,9 +31,6 @@ interface ServerEnd {
   /** Whether a living task has since used another connection to the same server, which shows that it can do without this one. */
   isReplaced?: boolean;
 }
-
-/** Code that polls for the end of a session would never finish, so the server's end closes once some step has been taken this often. */
-const MAX_REPETITIONS = { withLocks: 4, withoutLocks: 25 };
 
 export class HalfOpenSteps {
   /** Whether the code of a crashed task has affected a living one, which separate processes cannot do. The execution then shows nothing. */
@@ -72,14 +70,14 @@ export class HalfOpenSteps {
     return markEquals(this.#ends.flatMap((end) => this.#stepsOf(end, isIdle)));
   }
 
-  /** The steps that must come before anything else, because the code seems to poll. */
+  /** The steps that must come before anything else, because the code seems to poll for the end of a session, and would never finish. */
   overdue(): readonly EnabledStep[] {
     const end = this.#ends.find(({ connection, repetitions }) => {
-      const limit = MAX_REPETITIONS[connection.holdsLocks ? 'withLocks' : 'withoutLocks'];
+      const limit = LIMITS.deadSessions[connection.holdsLocks ? 'withLocks' : 'withoutLocks'];
       return Math.max(...repetitions.values()) >= limit;
     });
     if (end === undefined) return [];
-    this.#context.caveats.add(POLLS);
+    this.#context.onLimit(LIMITS.deadSessions);
     return this.#stepsOf(end, true);
   }
 
@@ -248,9 +246,6 @@ const userOf = (connection: Connection) => requestOf(connection)?.task ?? connec
 
 const labelOf = (connection: Connection): string =>
   requestOf(connection)?.signature ?? connection.server;
-
-const POLLS =
-  'The code repeated a step while a session outlived its client. Sessions that outlast more repetitions were not explored.';
 
 const SHARES_CLIENT =
   'A task needed the connection of a crashed one, so it never raced with the old session. To explore that, create the client inside the task.';

@@ -1,5 +1,6 @@
 /** Lets the time of a wait pass in re-executed code, and finds the calls and the expiries that it passes. */
 
+import { LIMITS } from '../../language/spec/async-limits.ts';
 import { runAs } from '../runtime/live-context.ts';
 import { START } from '../runtime/virtual-host.ts';
 import { byAge } from '../servers/contract.ts';
@@ -21,9 +22,6 @@ export interface CallUnderWay {
   readonly text: () => string;
 }
 
-/** A wait beside a real server ends after this many timers of packages, because an interval never does. */
-const MAX_PACKAGE_TIMERS = 100;
-
 /** The date at the virtual time 0. */
 export const originOf = ({ environment }: StepContext): number =>
   environment.hasServers ? environment.startDate : START;
@@ -34,15 +32,15 @@ export const readingsOf = ({ environment, servers }: StepContext): number =>
 
 /** Moves the clock. The timers of packages fire on time, and the wait ends early at a timer that the code starts meanwhile. */
 export async function passTo(context: TimedContext, time: number): Promise<void> {
-  const { environment, servers, caveats, timerSteps } = context;
+  const { environment, servers, timerSteps } = context;
   servers.clock.hasWaited = true;
-  for (let count = 0; count < MAX_PACKAGE_TIMERS; count++) {
+  for (let count = 0; count < LIMITS.packageTimers.max; count++) {
     const next = Math.min(time, timerSteps.nextDeadline);
     const isLast = next === time || timerSteps.deadlines.some(({ due }) => due <= next);
     await timerSteps.waitUntil(next);
     if (isLast || !environment.hasServers) return;
   }
-  caveats.add(MANY_PACKAGE_TIMERS);
+  context.onLimit(LIMITS.packageTimers);
 }
 
 /** The wait of a probe, which spends no budget. */
@@ -84,5 +82,3 @@ export function callsUnderWay({ fakes, servers }: StepContext): readonly CallUnd
   });
   return [...ofFakes, ...ofServers];
 }
-
-const MANY_PACKAGE_TIMERS = `A slow call outlasted at most ${MAX_PACKAGE_TIMERS} timers of packages.`;

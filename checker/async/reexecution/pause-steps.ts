@@ -11,7 +11,7 @@ export function pauseSteps(
   running: readonly EnabledStep[],
   isWaiting: boolean,
 ): readonly EnabledStep[] {
-  const { environment, tasks, current, hasBudget, timerSteps } = context;
+  const { environment, tasks, current, hasBudget, timerSteps, onLimit } = context;
   if (!hasBudget('pause')) return [];
   const sleepers = tasks.filter(
     (task) => (isWaiting || running[0]) && timerSteps.visibleTimers(task).length > 0,
@@ -22,7 +22,7 @@ export function pauseSteps(
   const actor = actors.find(({ task }) => task === current?.task) ?? actors[0];
   if (actor === undefined) return [];
   const timers = environment.hasServers ? [] : timerSteps.deadlines.map(({ due }) => due);
-  return pauseLengthsIn({ now: environment.time, timers }).map((length) => {
+  return pauseLengthsIn({ now: environment.time, timers }, onLimit).map((length) => {
     const text = `is paused for ${pauseText(length)}`;
     const take = async () => {
       context.log(actor, () => text);

@@ -1,3 +1,4 @@
+import type { AsyncLimit } from '../../language/spec/async-limits.ts';
 import type { ServerConnection, Servers } from '../servers/contract.ts';
 import type { LiveFault } from '../tasks/settings.ts';
 import type { TaskActor } from './enabled-step.ts';
@@ -25,6 +26,8 @@ export interface StepContext {
   readonly current: TaskActor | undefined;
   /** Sentences that the verdict must include because of this execution. */
   readonly caveats: Set<string>;
+  /** Notes that a limit has left something out. */
+  onLimit(limit: AsyncLimit): void;
   hasBudget(fault: LiveFault): boolean;
   /** Attributes the following code to an actor. After undefined, no switch is a preemption. */
   switchTo(actor: TaskActor | undefined): void;

@@ -7,7 +7,10 @@
  */
 
 import { LATE_START, SLOW_CALL, type TimingBudget } from '../../language/spec/timing-budgets.ts';
+import { keyOfWait, type NamedWait, stopsAtIdleTimer } from '../../search/trace/wait-names.ts';
+import { CYCLE } from '../tasks/moments.ts';
 import type { TaskSettings } from '../tasks/settings.ts';
+import { HOUR } from '../tasks/time.ts';
 import { lateText, slowText } from '../tasks/wait-text.ts';
 import {
   type Allowance,
@@ -44,18 +47,13 @@ import {
   readExpiries,
   type TimedContext,
 } from './passing-time.ts';
-import {
-  lateTag,
-  momentNamed,
-  SLOW_TIMER,
-  slowTag,
-  stopsAtIdleTimer,
-  withIdleTimerPassed,
-} from './wait-names.ts';
 import { isApartFrom, markSite, type PendingSite, type WaitSite } from './wait-sites.ts';
 
 /** Beside PostgreSQL, a late start ends this long before the end of a month, so that the server is still in that month too. */
 const MAX_DRIFT = 10_000;
+
+/** The length of a saved late start until a timer, if no timer is pending. */
+const THIRTY_ONE_DAYS = 31 * 24 * HOUR;
 
 export class WaitSteps {
   /** Whether the code or a server has had a timer, other than those that drivers keep for their idle connections. */
@@ -68,7 +66,7 @@ export class WaitSteps {
   #lull: Lull | undefined;
   #race: (Race<object> & { readonly pending: readonly CallUnderWay[] }) | undefined;
   /** Set from the step `LOOK` until the next one. */
-  #looked: (Lifetimes & { readonly savedKey: string | undefined }) | undefined;
+  #looked: (Lifetimes & { readonly named: NamedWait | undefined }) | undefined;
   #step: NamedStep | undefined;
   #before: PendingSite | undefined;
   #beforeResponse: PendingSite | undefined;
@@ -103,8 +101,8 @@ export class WaitSteps {
     const absent = ready.filter((step) => isStart(step) || step.tag === 'restart').map(actorNameOf);
     if (absent.length === 0 || !(this.#unit || hasBudget(LATE_START))) return undefined;
     const origin = originOf(this.#context) + (servers.clock.hasDrift ? MAX_DRIFT : 0);
-    const stopsAtIdle = stopsAtIdleTimer(this.#looked?.savedKey);
-    const next = stopsAtIdle ? timerSteps.nextDeadline : timerSteps.nextEvent;
+    const named = this.#looked?.named;
+    const next = named && stopsAtIdleTimer(named) ? timerSteps.nextDeadline : timerSteps.nextEvent;
     const lull = { absent, now: environment.time, origin, next };
     return mayStartLate(lull, this.#allowance(LATE_START, this.#unit)) ? lull : undefined;
   }
@@ -130,13 +128,13 @@ export class WaitSteps {
   }
 
   #allowance<Unit>(budget: TimingBudget, unit: Unit | undefined): Allowance<Unit> {
-    const { hasBudget, caveats } = this.#context;
-    return { hasBudget: hasBudget(budget), unit, onLimit: (caveat) => caveats.add(caveat) };
+    const { hasBudget, onLimit } = this.#context;
+    return { hasBudget: hasBudget(budget), unit, onLimit };
   }
 
   #lateStarts(lull: Lull): readonly EnabledStep[] {
     if (this.#looked === undefined) return [];
-    const { savedKey, changes = [] } = this.#looked;
+    const { named, changes = [] } = this.#looked;
     const { hasServers, log } = this.#context.environment;
     // Beside a server, the real time moves the changes, so the moment before one would not stay there.
     const lifetimes = {
@@ -144,19 +142,23 @@ export class WaitSteps {
       changes: hasServers ? changes : changes.flatMap((time) => [time - 1, time]),
     };
     const passesIdle = lull.next > this.#context.timerSteps.nextDeadline;
-    const stepOf = (tag: string, wait: PossibleWait<LateStart>) =>
-      waitStep(passesIdle ? withIdleTimerPassed(tag) : tag, wait.isCharged && LATE_START, () => {
+    const stepOf = (wait: PossibleWait<LateStart>) => {
+      const { kind, time } = wait;
+      const at = kind === 'date' ? (lull.origin + time) % CYCLE : timeInName(wait);
+      const isSaved = kind === 'change' && named?.kind === 'timer';
+      const name: NamedWait = isSaved ? named : { budget: LATE_START, kind, at };
+      return waitStep({ ...name, passesIdle }, wait.isCharged, () => {
         this.#unit = wait.unit;
         log.add(undefined, () => lateText(wait, lull));
-        return passTo(this.#context, wait.time);
+        return passTo(this.#context, time);
       });
+    };
     return lateStartsIn(lull, this.#allowance(LATE_START, this.#unit), lifetimes).flatMap(
       (wait) => {
         const { kind, time } = wait;
-        const step = stepOf(lateTag(wait, lull, savedKey), wait);
         // With a real server, a timer fires in the step that makes it due, so beginning just before it takes another step.
-        if (!hasServers || kind !== 'timer' || time - 1 <= lull.now) return step;
-        return [step, stepOf('wait:almost', { ...wait, time: time - 1, unit: undefined })];
+        if (!hasServers || kind !== 'timer' || time - 1 <= lull.now) return stepOf(wait);
+        return [stepOf(wait), stepOf({ ...wait, kind: 'almost', time: time - 1, unit: undefined })];
       },
     );
   }
@@ -169,7 +171,7 @@ export class WaitSteps {
     const waits = slowCallsIn(race, this.#allowance(SLOW_CALL, this.#period), () => this.#looked);
     return waits.map((wait) => {
       const { kind, time, isCharged, unit } = wait;
-      return waitStep(slowTag(wait), isCharged && SLOW_CALL, async () => {
+      return waitStep({ budget: SLOW_CALL, kind, at: timeInName(wait) }, isCharged, async () => {
         this.#period = unit;
         const { shorterCall = longestCall } = environment.mode;
         const end = Math.max(
@@ -192,23 +194,26 @@ export class WaitSteps {
     return !this.#looked && (this.#lull ?? this.#race) !== undefined;
   }
 
-  /** The step `LOOK`. @param key the wait that a saved schedule names next */
-  look(key?: string): NamedStep {
+  /** The step `LOOK`. @param named the wait that a saved schedule names next */
+  look(named?: NamedWait): NamedStep {
     const take = async () => {
-      const { hasServers, time: now, mode } = this.#context.environment;
+      const { hasServers, mode } = this.#context.environment;
       const expiries = await readExpiries(this.#context);
       const isNew = (time: number) => !hasServers || isApartFrom(expiries, time);
       const changes = mode.changes?.[this.#lull ? LATE_START : SLOW_CALL].filter(isNew) ?? [];
-      const named = momentNamed(
-        key ?? '',
-        now,
-        !!this.#lull && this.#context.timerSteps.nextDeadline === Infinity,
-      );
       const phases = mode.changes?.phases ?? [];
-      this.#looked = { expiries, changes, phases, ...named, savedKey: key };
+      this.#looked = { expiries, changes, phases, ...(named && this.#momentOf(named)), named };
       this.#before = this.#beforeResponse = undefined;
     };
     return { key: LOOK, actor: undefined, kind: 'choice', label: '', take };
+  }
+
+  /** The moment that a name stands for, if a search might not try it. */
+  #momentOf({ budget, kind, at }: NamedWait): Lifetimes {
+    const { environment, timerSteps } = this.#context;
+    if (at !== undefined) return kind === 'date' ? { phases: [at] } : { saved: [at] };
+    const isOpenEnded = budget === LATE_START && this.#lull && timerSteps.nextDeadline === Infinity;
+    return kind === 'timer' && isOpenEnded ? { saved: [environment.time + THIRTY_ONE_DAYS] } : {};
   }
 
   /** Call it before each step other than `LOOK`. */
@@ -217,9 +222,8 @@ export class WaitSteps {
     this.#step = step;
     this.#looked = this.#lull = this.#race = this.#beforeResponse = undefined;
     const stall = race && longestStallIn(race, this.#allowance(SLOW_CALL, this.#period));
-    const followsStall = previous?.tag?.startsWith(`${SLOW_TIMER}-`);
-    const isCandidate =
-      stall && !followsStall && !this.#owedResponse && !step.tag?.startsWith('wait');
+    const followsStall = previous?.wait?.budget === SLOW_CALL && previous.wait.kind !== 'timer';
+    const isCandidate = stall && !followsStall && !this.#owedResponse && !step.wait;
     this.#before = isCandidate ? markSite(this.#context, step, stall.time) : undefined;
   }
 
@@ -283,8 +287,7 @@ export class WaitSteps {
 
   /** After `LOOK`, the waits that it has added. */
   waitsAmong(steps: readonly NamedStep[]): readonly NamedStep[] | undefined {
-    const isNew = ({ tag }: NamedStep) =>
-      tag?.startsWith('wait:') && (tag !== SLOW_TIMER || this.#owedResponse);
+    const isNew = (step: NamedStep) => step.wait && (!isAlwaysListed(step) || this.#owedResponse);
     return this.#looked && steps.filter(isNew);
   }
 
@@ -295,7 +298,7 @@ export class WaitSteps {
     const canWait =
       race && slowCallsIn(race, this.#allowance(SLOW_CALL, this.#period), () => ({})).length > 0;
     const others = steps.flatMap((step) => {
-      if (step.response !== owed) return step.tag === SLOW_TIMER ? [] : step;
+      if (step.response !== owed) return isAlwaysListed(step) ? [] : step;
       return canWait && isNonFault(step) ? { ...step, key: LOOK } : [];
     });
     return others.some(isNonFault) ? others : steps;
@@ -307,11 +310,16 @@ export class WaitSteps {
   }
 }
 
-function waitStep(
-  tag: string,
-  budget: TimingBudget | false,
-  take: () => Promise<void>,
-): EnabledStep {
-  const step = { actor: undefined, kind: 'fault', tag, label: '', take } as const;
-  return budget ? { ...step, budget } : step;
+/** The wait of a slow call for the next timer matters whatever the next step is, so it needs no `LOOK`. */
+const isAlwaysListed = ({ wait }: EnabledStep): boolean =>
+  wait?.budget === SLOW_CALL && wait.kind === 'timer';
+
+/** A replay does not bisect, so the name of a wait until a change has the time. */
+const timeInName = ({ kind, time }: PossibleWait<unknown>) =>
+  kind === 'change' ? time : undefined;
+
+function waitStep(wait: NamedWait, isCharged: boolean, take: () => Promise<void>): EnabledStep {
+  const tag = keyOfWait(wait);
+  const step = { actor: undefined, kind: 'fault', tag, label: '', wait, take } as const;
+  return isCharged ? { ...step, budget: wait.budget } : step;
 }

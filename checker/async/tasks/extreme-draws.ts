@@ -3,6 +3,8 @@
  * takes both sides of any threshold. All others follow a fixed sequence, so random ids stay distinct.
  */
 
+import { LIMITS } from '../../language/spec/async-limits.ts';
+
 /** The smaller one has no exponent as a string, and both have enough digits for an id. */
 const VALUES = { low: 0.0000012345678901, high: 0.9999987654321099 };
 
@@ -12,12 +14,9 @@ export interface ExtremeDraw {
   readonly end: keyof typeof VALUES;
 }
 
-/** More draws in one step usually make the characters of an id, so only the first and the last of those are varied. */
-const MAX_DRAWS = 4;
-
-/** The alternatives to a step with this many draws. */
+/** The alternatives to a step with this many draws. Many draws usually make the characters of an id. */
 export const extremesOf = (draws: number): readonly ExtremeDraw[] =>
-  (draws > MAX_DRAWS ? [0, draws - 1] : [...Array(draws).keys()]).flatMap((index) => [
+  (draws > LIMITS.draws.max ? [0, draws - 1] : [...Array(draws).keys()]).flatMap((index) => [
     { index, end: 'low' },
     { index, end: 'high' },
   ]);
@@ -45,7 +44,7 @@ export class StepDraws {
    */
   next(onUnexplored: () => void): number | undefined {
     const index = this.count++;
-    if (index >= MAX_DRAWS) onUnexplored();
+    if (index >= LIMITS.draws.max) onUnexplored();
     return index === this.#extreme?.index ? VALUES[this.#extreme.end] : undefined;
   }
 }

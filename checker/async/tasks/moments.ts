@@ -3,6 +3,7 @@
  * moments stand for all others: timers, stored expiries, the changes that bisection finds, the dates that matter, and the limit of the wait.
  */
 
+import { LIMITS } from '../../language/spec/async-limits.ts';
 import { uniqueBy } from '../../language/values/sort-by-key.ts';
 import { HOUR, MINUTE } from './time.ts';
 
@@ -47,7 +48,7 @@ export function momentsIn(outlook: Outlook): readonly WaitEnd[] {
  * @param origin the date at the virtual time 0
  */
 export function endOfMonthAfter(now: number, origin: number): number {
-  const date = new Date(origin + now + 30 * 24 * HOUR + 1);
+  const date = new Date(origin + now + LIMITS.lateStart.least + 1);
   return Date.UTC(date.getUTCFullYear(), date.getUTCMonth() + 1) - 1 - origin;
 }
 

@@ -5,18 +5,14 @@
  * No wait skips a timer, so one unit of a budget may last for several waits.
  */
 
+import { type AsyncLimit, LIMITS } from '../../language/spec/async-limits.ts';
+import type { WaitKind } from '../../search/trace/wait-names.ts';
 import type { PendingTimer } from '../runtime/virtual-timers.ts';
 import { endOfMonthAfter, momentsIn, type Outlook, timeOfPhase, type WaitEnd } from './moments.ts';
-import { HOUR, LATENCY } from './time.ts';
-
-/** One unit lasts for this many timers, because an interval never ends. */
-const MAX_TIMERS = 5;
-
-/** A call can be slower than this many rounds of an interval. Later ones would only multiply the states. */
-const MAX_ROUNDS = 3;
+import { LATENCY } from './time.ts';
 
 export interface PossibleWait<Unit> {
-  readonly kind: WaitEnd['kind'] | 'halfway';
+  readonly kind: WaitKind;
   readonly time: number;
   /** Whether it spends another unit of the budget. */
   readonly isCharged: boolean;
@@ -29,8 +25,8 @@ export interface Allowance<Unit> {
   readonly hasBudget: boolean;
   /** The unit that the previous wait has left. */
   readonly unit: Unit | undefined;
-  /** Receives the sentence for a pass, if a limit on the timers leaves a wait out. */
-  onLimit(caveat: string): void;
+  /** Is told of each limit that leaves a wait out. */
+  onLimit(limit: AsyncLimit): void;
 }
 
 /** The moments that depend on the data of an execution. */
@@ -81,11 +77,12 @@ export function lateStartsIn(
   const { absent, now, origin, next } = lull;
   if (next <= now) return [];
   const isContinued = continues(unit, lull);
-  const isExhausted = isContinued && unit.timers >= MAX_TIMERS && next < Infinity;
-  if (isExhausted) onLimit(MANY_LATE_TIMERS);
+  const isExhausted = isContinued && unit.timers >= LIMITS.lateTimers.max && next < Infinity;
+  if (isExhausted) onLimit(LIMITS.lateTimers);
   const limit = next < Infinity ? next : endOfLull(lull);
   const moments = momentsIn({ now, limit, timers: [next], ...lifetimes });
   const ends = [...new Set(lifetimes.expiries)].filter((end) => end > now);
+  if (next === Infinity && ends.some((end) => end >= limit)) onLimit(LIMITS.lateStart);
   const halfway = [...ends.filter((end) => end < endOfMonthAfter(now, origin)), next]
     .map((end) => Math.ceil((now + end) / 2))
     .filter((time) => time < limit)
@@ -204,18 +201,18 @@ function waitForTimer<Call>(
   const candidates = timers.filter((timer) => canBeOutlasted(timer) && timer.due <= fresh.limit);
   if (time <= now || candidates.length === 0) return undefined;
   const until = Math.max(
-    ...candidates.flatMap(({ due, rounds = 0 }) => (rounds < MAX_ROUNDS ? due : [])),
+    ...candidates.flatMap(({ due, rounds = 0 }) => (rounds < LIMITS.slowRounds.max ? due : [])),
   );
   const hasSameCalls = unit && calls.every((call) => unit.calls.includes(call));
   const isPaid = isPaidFor(unit, calls);
   const coverage = Math.max(unit?.until ?? 0, hasSameCalls ? until : 0);
   const isCovered = unit && !isPaid && time <= Math.min(unit.limit, coverage);
-  if (isCovered && unit.waits < MAX_TIMERS)
+  if (isCovered && unit.waits < LIMITS.slowTimers.max)
     return { kind: 'timer', time, isCharged: false, unit: { ...unit, waits: unit.waits + 1 } };
   if ((hasBudget || isPaid) && time <= until)
     return { kind: 'timer', time, isCharged: !isPaid, unit: { ...fresh, until, waits: 1 } };
-  if (isCovered && !hasBudget) onLimit(MANY_TIMERS);
-  else if (hasBudget || hasSameCalls) onLimit(MANY_ROUNDS);
+  if (isCovered && !hasBudget) onLimit(LIMITS.slowTimers);
+  else if (hasBudget || hasSameCalls) onLimit(LIMITS.slowRounds);
   return undefined;
 }
 
@@ -242,14 +239,14 @@ export function withoutCall<Call>(
   return calls.length === 0 && now >= period.until ? null : { ...period, calls };
 }
 
-/** The lengths of a pause, during which timers may become overdue. An hour comes first. */
-export function pauseLengthsIn(outlook: Omit<Outlook, 'limit'>): readonly number[] {
-  const moments = momentsIn({ ...outlook, limit: outlook.now + HOUR });
-  return [HOUR, ...moments.slice(0, -1).map(({ time }) => time - outlook.now)];
+/** The lengths of a pause, during which timers may become overdue. The longest comes first. */
+export function pauseLengthsIn(
+  outlook: Omit<Outlook, 'limit'>,
+  onLimit: Allowance<never>['onLimit'],
+): readonly number[] {
+  const { now, timers = [], expiries = [] } = outlook;
+  const limit = now + LIMITS.pause.max;
+  if ([...timers, ...expiries].some((time) => time > limit)) onLimit(LIMITS.pause);
+  const moments = momentsIn({ ...outlook, limit });
+  return [LIMITS.pause.max, ...moments.slice(0, -1).map(({ time }) => time - now)];
 }
-
-const MANY_LATE_TIMERS = `A late start waited for at most ${MAX_TIMERS} timers, so nothing began after a later one.`;
-
-const MANY_TIMERS = `A slow call outlasted at most ${MAX_TIMERS} timers.`;
-
-const MANY_ROUNDS = `A call was slow only during the first ${MAX_ROUNDS} rounds of an interval.`;

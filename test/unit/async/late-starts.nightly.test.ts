@@ -29,7 +29,7 @@ import {
 import { expectCounts, RESTART, type Row } from './rows.ts';
 
 const about = 'requests that begin later';
-const LIMIT = 'A late start waited for at most 5 timers, so nothing began after a later one.';
+const LIMIT = 'A late start waits for at most 5 timers.';
 
 const EXECUTORS = [
   ['snapshotted fakes', false],
@@ -45,7 +45,7 @@ describe.each(EXECUTORS)('the limit of five timers, with %s', (_, isLive) => {
   const specOf = specsWith(isLive);
 
   test('a pass says that it met this limit, which prunes nothing', async () => {
-    const options = ['--set', 'lateStart=1,preemptions=9'];
+    const options = ['--set', 'lateStart=1,preemptions=9', '--details'];
     expect((await checkCommand(specOf(ticking(6)), ...options)).text).toContain(LIMIT);
     const { out } = await checkCommand(specOf(ticking(6)), ...options, '--format', 'json');
     expect(JSON.parse(out)).toMatchObject({

@@ -44,17 +44,17 @@ describe.each([false, true])('the limits (live: %s)', (isLive) => {
 
   test("a call is slow during an interval's first three rounds, and a pass says so", async () => {
     const { text } = await checkCommand(specOf(slowInRound(4)));
-    expect(text).toMatch(/A call was slow only during the first 3 rounds of an interval.* HOLDS/);
+    expect(text).toMatch(/Built-in limits left out some slow calls \(--details\)\..* HOLDS/);
   });
 
   test('a slow call outlasts five timers, and a pass says so', async () => {
-    const { text } = await checkCommand(specOf(outlasting(6)), '--set=preemptions=9');
-    expect(text).toMatch(/A slow call outlasted at most 5 timers.* HOLDS/);
+    const { text } = await checkCommand(specOf(outlasting(6)), '--set=preemptions=9', '--details');
+    expect(text).toMatch(/A slow call outlasts at most 5 timers.* HOLDS/);
   });
 
   test('a slow call outlasts five polls of another task, and a pass says so', async () => {
-    const { text } = await checkCommand(specOf(polling(6)));
-    expect(text).toMatch(/A slow call outlasted at most 5 timers.* HOLDS/);
+    const { text } = await checkCommand(specOf(polling(6)), '--details');
+    expect(text).toMatch(/A slow call outlasts at most 5 timers.* HOLDS/);
   });
 
   test('code without a clock has the states that it has without the budgets', async () => {

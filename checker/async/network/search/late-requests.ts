@@ -4,12 +4,13 @@
  */
 
 import { START } from '../../../language/sources/sources.ts';
+import { LIMITS } from '../../../language/spec/async-limits.ts';
 import { MAX_WAITING_STEPS, WAIT_FOR_LIMIT } from '../../reexecution/network-hooks.ts';
 import { type Course, endOfMonthAfter } from '../../tasks/moments.ts';
 import { HOUR } from '../../tasks/time.ts';
 import type { Context } from './context.ts';
 import type { Step } from './step.ts';
-import { QUIET, WAITS } from './waits.ts';
+import { QUIET } from './waits.ts';
 
 /** A `probe` skips most of its time, so its timers are late. That cannot happen, but is cheap beside heartbeats. */
 type LateKind = 'limit' | 'at' | 'probe';
@@ -38,7 +39,7 @@ export class LateRequests {
     if (this.#wait === undefined) return undefined;
     const { lull } = this.#context;
     // The search has estimated the steps of a variant, and that may have been too low.
-    const allowed = this.isUndisturbed ? 2 * MAX_WAITING_STEPS : WAITS.delay.steps;
+    const allowed = this.isUndisturbed ? 2 * MAX_WAITING_STEPS : LIMITS.delay.steps;
     return Math.min(this.#wait.time, lull.steps < allowed ? Infinity : lull.since + QUIET);
   }
 
@@ -85,7 +86,7 @@ export class LateRequests {
     return () => {
       this.#wait = { kind, time };
       // The heartbeats get the usual time to recover from the jump.
-      if (kind === 'probe') this.#context.clock.advanceTo(time - WAITS.idle.least);
+      if (kind === 'probe') this.#context.clock.advanceTo(time - LIMITS.idle.least);
     };
   }
 }

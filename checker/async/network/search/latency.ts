@@ -1,10 +1,10 @@
 /** Delivery takes no time for some hops in a row. Each further hop takes a little, so that an endless exchange lets timers fire. */
 
+import { LIMITS } from '../../../language/spec/async-limits.ts';
 import type { Context } from './context.ts';
 import type { Alarm, Arrival } from './step.ts';
 
-const FREE_HOPS = 50;
-const LATENCY = 10;
+const { max: FREE_HOPS, latency: LATENCY } = LIMITS.freeHops;
 
 export class HopLatency {
   readonly #context: Context;
@@ -28,7 +28,8 @@ export class HopLatency {
   }
 
   #alarm(due: number): Alarm {
-    const { clock, journal } = this.#context;
+    const { clock, journal, execution } = this.#context;
+    execution.onLimit(LIMITS.freeHops);
     const origin = 'latency';
     const take = () => {
       clock.advanceTo(due);

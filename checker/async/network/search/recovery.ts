@@ -5,11 +5,12 @@
 
 import { getOrCreate } from '../../../language/collections.ts';
 import { NO_HANG } from '../../../language/model/built-in-properties.ts';
+import { LIMITS } from '../../../language/spec/async-limits.ts';
 import type { Verdict } from '../../reexecution/network-hooks.ts';
 import { durationText } from '../trace/duration.ts';
 import type { Context } from './context.ts';
 import type { UsualOrder } from './usual-order.ts';
-import { QUIET, TEN_MINUTES } from './waits.ts';
+import { QUIET } from './waits.ts';
 
 /** The least time between two evaluations. */
 const INTERVAL = 1000;
@@ -46,7 +47,7 @@ export class Recovery {
         );
       this.#first = { verdicts, lines: journal.length };
       // After short waits, the search repeats a failure with full ones.
-      this.#limit = network.time + (lull.waits === 'short' ? QUIET : TEN_MINUTES);
+      this.#limit = network.time + (lull.waits === 'short' ? QUIET : LIMITS.recovery.max);
     }
     for (const { name } of this.#first.verdicts)
       if (!named(verdicts, name)) getOrCreate(this.#heldAt, name, () => network.time);
@@ -70,7 +71,7 @@ export class Recovery {
 
   #runOn(): boolean {
     const { network, clock } = this.#context;
-    this.#limit = Math.max(this.#limit, clock.timeouts.lastOfConnections + TEN_MINUTES);
+    this.#limit = Math.max(this.#limit, clock.timeouts.lastOfConnections + LIMITS.recovery.max);
     if (network.time >= this.#limit) return false;
     const isBusy = network.ends.some(({ inbox, isBlocked }) => inbox.length > 0 && !isBlocked);
     const next = Math.max(isBusy ? 0 : (clock.next?.due ?? Infinity), network.time + INTERVAL);

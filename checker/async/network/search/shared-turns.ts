@@ -3,13 +3,11 @@
  * segment of another may arrive in the same turn of the event loop, and find a socket that has ended but not closed.
  */
 
+import { LIMITS } from '../../../language/spec/async-limits.ts';
 import type { Segment } from '../sockets/tcp.ts';
 import type { Context } from './context.ts';
 import type { Delays } from './delays.ts';
 import type { Arrival, ChoicePoint, Step } from './step.ts';
-
-/** Without a limit, each attempt of a retry loop would be a choice, and `maxSteps` would cut the loop off before it ends or counts as hanging. */
-const MAX_STEPS = 200;
 
 type Kinds = readonly (Segment['kind'] | undefined)[];
 
@@ -25,20 +23,30 @@ export class SharedTurns {
     this.#delays = delays;
   }
 
-  /** An execution shares at most one turn, soon after a request, a fault or a deviation. */
+  /**
+   * An execution shares at most one turn, soon after a request, a fault or a deviation. Otherwise each attempt of a retry loop would be a
+   * choice, and `maxSteps` would cut the loop off before it ends or counts as hanging.
+   */
   get isPossible(): boolean {
-    const { ledger, lull } = this.#context;
-    return lull.steps < MAX_STEPS && !ledger.has('turn') && ledger.affords('turn');
+    return this.#context.lull.steps < LIMITS.sharedTurns.steps && this.#isAffordable;
+  }
+
+  get #isAffordable(): boolean {
+    const { ledger } = this.#context;
+    return !ledger.has('turn') && ledger.affords('turn');
   }
 
   /** The next arrival shares its turn with another one of its node, even a delayed one. */
   stepsAt(point: ChoicePoint): readonly Step[] {
-    if (point.kind !== 'arrival' || !this.isPossible) return [];
+    if (point.kind !== 'arrival' || !this.#isAffordable) return [];
     const { arrival, rivals } = point;
-    return rivals.flatMap((rival) => [
+    const steps = rivals.flatMap((rival) => [
       ...this.#share(arrival, rival),
       ...this.#share(rival, arrival),
     ]);
+    if (this.isPossible || steps.length === 0) return steps;
+    this.#context.execution.onLimit(LIMITS.sharedTurns);
+    return [];
   }
 
   #share(first: Arrival, second: Arrival): readonly Step[] {

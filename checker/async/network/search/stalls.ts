@@ -3,12 +3,13 @@
  * are idle, or earlier as a deviation.
  */
 
+import { LIMITS, type NetworkWait } from '../../../language/spec/async-limits.ts';
 import { canRestart, restartStep } from './arrivals.ts';
 import type { Context } from './context.ts';
 import { healStep } from './partitions.ts';
 import { resumeStep } from './pauses.ts';
 import { type ChoicePoint, type Step, withCost } from './step.ts';
-import { QUIET, WAITS } from './waits.ts';
+import { QUIET } from './waits.ts';
 
 export class Stalls {
   readonly #context: Context;
@@ -51,12 +52,15 @@ export class Stalls {
     }));
   }
 
+  get wait(): NetworkWait {
+    return this.#longSince === this.#context.lull.since ? LIMITS.longStall : LIMITS.stall;
+  }
+
   /** When the nodes count as idle. A waiting write keeps half of its time, so that it can still arrive after the next request. */
   get idleAt(): number {
     const { lull } = this.#context;
     const half = (Math.min(...this.#writeTimeouts) - lull.since) / 2;
-    const wait = this.#longSince === lull.since ? WAITS.longStall : WAITS.stall;
-    const usual = Math.min(lull.endOf(wait), lull.since + Math.max(QUIET, Math.floor(half)));
+    const usual = Math.min(lull.endOf(this.wait), lull.since + Math.max(QUIET, Math.floor(half)));
     return Math.max(usual, this.#prolongedTo ?? 0);
   }
 
@@ -66,7 +70,7 @@ export class Stalls {
    */
   prolongations(hasRequests: boolean): readonly Step[] {
     const { lull, network } = this.#context;
-    const isQuiet = lull.steps < WAITS.stall.steps && network.time - lull.since >= QUIET;
+    const isQuiet = lull.steps < LIMITS.stall.steps && network.time - lull.since >= QUIET;
     const timeouts = this.#writeTimeouts;
     if (!isQuiet || timeouts.length === 0 || this.#prolongedTo !== undefined) return [];
     const take = () => {
@@ -82,7 +86,7 @@ export class Stalls {
    */
   longWaits(): readonly Step[] {
     const { lull } = this.#context;
-    const isCutShort = lull.steps >= WAITS.stall.steps && lull.waits !== 'short';
+    const isCutShort = lull.steps >= LIMITS.stall.steps && lull.waits !== 'short';
     if (!isCutShort || !this.#beginsWhenIdle || this.#longSince !== undefined) return [];
     const take = () => {
       lull.waits = 'full';

@@ -1,31 +1,13 @@
 /** How long the nodes run by themselves, before a request begins, a delay ends or the execution does. All times are virtual. */
 
+import { LIMITS, type NetworkWait } from '../../../language/spec/async-limits.ts';
 import type { SearchLevel } from '../../../search/engine/result.ts';
 import type { Network } from '../sockets/network.ts';
 import type { EventLoop } from './event-loop.ts';
 import type { Step } from './step.ts';
 
 /** The time that the nodes usually get after each request, fault or deviation. */
-export const QUIET = 30_000;
-
-export const TEN_MINUTES = 600_000;
-const HOUR = 3_600_000;
-
-/** Heartbeats would make a long wait expensive, so each lasts at least `least`, and beyond that up to `most` or a number of steps. */
-interface Wait {
-  readonly least: number;
-  readonly most: number;
-  readonly steps: number;
-}
-
-export const WAITS = {
-  idle: { least: 10_000, most: QUIET, steps: 200 },
-  end: { least: QUIET, most: QUIET, steps: 0 },
-  delay: { least: QUIET, most: TEN_MINUTES, steps: 200 },
-  stall: { least: 10_000, most: TEN_MINUTES, steps: 200 },
-  longStall: { least: 10_000, most: TEN_MINUTES, steps: 10_000 },
-  unfinishedRequest: { least: TEN_MINUTES, most: 24 * HOUR, steps: 2000 },
-} satisfies Record<string, Wait>;
+export const QUIET = LIMITS.settle.most;
 
 /** A short wait has at least `steps` steps, and lasts `rounds` times as long as the longest timer. Beyond `most`, it would save little. */
 const SHORT = { steps: 60, rounds: 3, most: 2500 };
@@ -71,7 +53,7 @@ export class QuietPeriod {
   }
 
   /** The wait for an unfinished request is never short. */
-  endOf({ least, most, steps }: Wait): number {
+  endOf({ least, most, steps }: NetworkWait): number {
     if (this.waits === 'short' && least <= QUIET && this.isLongEnough) return this.#network.time;
     return this.since + (this.steps < steps ? most : least);
   }

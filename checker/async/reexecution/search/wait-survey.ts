@@ -8,6 +8,7 @@ import { LATE_START, SLOW_CALL } from '../../../language/spec/timing-budgets.ts'
 import { uniqueBy } from '../../../language/values/sort-by-key.ts';
 import { bisectCalls } from '../../../search/trace/excluding-call.ts';
 import type { Trace } from '../../../search/trace/trace.ts';
+import { keyOfPhase, keyOfWaitUntil, waitNamed } from '../../../search/trace/wait-names.ts';
 import {
   COURSE_LENGTH,
   type Course,
@@ -20,7 +21,6 @@ import {
 import { LOOK } from '../enabled-step.ts';
 import type { Execution } from '../execution.ts';
 import { readExpiries, readingsOf } from '../passing-time.ts';
-import { keyOfPhase, keyOfWaitUntil } from '../wait-names.ts';
 import { isApartFrom, SERVER_GRAIN, type WaitSite } from '../wait-sites.ts';
 import { behaviourOf, courseOf, follow, hasSeenDate, outcomeOf } from './courses.ts';
 import { Divergence, PrefixPolicy, ReplayPolicy } from './policies.ts';
@@ -315,7 +315,7 @@ export async function findExcludingCall(
   { schedule = [], property }: Trace,
   longestCall: number,
 ) {
-  if (!schedule.some((key) => key.startsWith('wait:slow'))) return 0;
+  if (!schedule.some((key) => waitNamed(key)?.budget === SLOW_CALL)) return 0;
   let hasDrift = false;
   const isViolated = async (shorterCall: number) => {
     let hasVerdict = false;

@@ -29,20 +29,20 @@ export function withWaitsLast(
   return async (engine, configuration, declared, options) => {
     const elapsed = startStopwatch();
     const { strategy, disk, prefix, keepGoing } = options;
-    const searchIn = async (restricted: Configuration, hasWaits: boolean) => {
+    const searchIn = async (restricted: Configuration) => {
       const limits = limitsAfter(options.limits, elapsed());
       const result = await search(engine, restricted, declared, { ...options, limits });
-      return hasWaits && caveats.size > 0 ? { ...result, caveats: [...caveats].sort() } : result;
+      return caveats.size > 0 ? { ...result, caveats: [...caveats].sort() } : result;
     };
     // Only an exhaustive search in this thread shows how the code uses the clock, and a folder on disk belongs to one search.
     const isStaged = actionsForTimers[0] && ['bfs', 'dfs'].includes(strategy) && !disk && !prefix;
     for (const [index, { restrict, isEnough }] of isStaged ? stages.entries() : []) {
       if (index > 0 && readsDates()) break;
-      const result = await searchIn(restrict(configuration), index > 0);
+      const result = await searchIn(restrict(configuration));
       const isViolated = !keepGoing && violates(result, configuration);
       if (isViolated || !result.exploration.complete || isEnough()) return { ...result, restrict };
     }
-    return searchIn(configuration, true);
+    return searchIn(configuration);
   };
 }
 
