@@ -61,7 +61,22 @@ describe('faults', () => {
 });
 
 describe('waits', () => {
+  const staged: Task = async ({ store }) => {
+    const start = Date.now();
+    await store.add('work');
+    const age = Date.now() - start;
+    if (age > 130_000) await store.has('expired');
+    else if (age > 125_000) await store.add('bug');
+    else if (age > 50_000) await store.get('stale');
+  };
+
   test.each<Row>([
+    [
+      'a call ends between the second and the third of three thresholds',
+      [20, 4],
+      { staged },
+      { lateStart: 0 },
+    ],
     ['a late start lasts for five timers', [46, 17], ticking(5), { slowCall: 0 }],
     ['a call outlasts a timer of an hour', [27, 4], timingOut(3_600_000), {}],
   ])('%s', expectCounts);

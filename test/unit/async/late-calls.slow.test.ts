@@ -27,6 +27,11 @@ describe.each(['snapshotted', 'live'])('%s fakes', (form) => {
     expect(await locked('log')).toContain('sent before the crash');
   });
 
+  test('a call in a session can take effect just before the crash', async () => {
+    const a: Code = ({ session }) => session.append('x');
+    expect(await resultOf({ a }, RESTART)).toMatch(/crashes.*restarts.*Violated: once/);
+  });
+
   test('a lost call is not repeated', async () => {
     expect(await resultOf({ a: ({ log }) => log.append('x') }, { loss: 1 })).toBe('holds');
   });

@@ -81,7 +81,7 @@ test('Web Crypto gives its real results, and operations with random results are 
   const expected = [...hashes.map((one) => one.update(data).digest('hex')), 'InvalidAccessError'];
   expect(await resultOf(run)).toBe(`done ${JSON.stringify(expected)}`);
   await expect(endsOf(() => subtle.generateKey(hmac, false, ['sign']))).rejects.toThrow(
-    /generateKey HMAC at \S*applications.nightly.test.ts:\d+, .* random/,
+    /generateKey HMAC at \S*applications.slow.test.ts:\d+, .* random/,
   );
 });
 

@@ -79,7 +79,7 @@ describe('timers', () => {
 
   test('a short timer that a late message starts may fire after a long one', async () => {
     const { counterexample } = await check(never('write close', closeLater, { on: flushLater }));
-    expect(counterexample?.text).toMatch(/timeout {ms 100, at "?[\w/-]+roles.nightly.test.ts:\d+/);
+    expect(counterexample?.text).toMatch(/timeout {ms 100, at "?[\w/-]+roles.slow.test.ts:\d+/);
     expect(await outcomeOf(never('write flush close', closeLater, { on: flushLater }))).toBe(
       'violated',
     );
