@@ -118,7 +118,7 @@ test("readings follow virtual time behind comments, in TypeORM's defaults and in
     CREATE VIEW live WITH (security_barrier) AS SELECT a, now() FROM notes WHERE a > now() - interval '1 hour'`);
   const before = dumpOf(db().url);
   await expectVirtual([
-    `SELECT /* a /* nested */ comment's end */ now()`,
+    `SELECT /* a /* nested */ comment's end */ now(), 'text'`,
     `SELECT "pg_catalog" . "now" ( /* the end */ ) -- it's`,
     `SELECT CURRENT_TIMESTAMP /**/ (3) WHERE $é$'$é$ <> '' AND now() > '2000-01-01'`,
     `SELECT 'now'::text::timestamptz`,
