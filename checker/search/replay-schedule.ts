@@ -6,6 +6,7 @@
 import type { Configuration } from '../language/spec/configuration.ts';
 import { checkConfiguration } from './check.ts';
 import type { ReplayResult } from './trace/replay.ts';
+import { hasSameSteps } from './trace/same-schedule.ts';
 import { withoutDate } from './trace/start-date.ts';
 import type { Trace } from './trace/trace.ts';
 
@@ -60,19 +61,3 @@ export async function replaySchedule(
   const isOutdated = outdated !== undefined;
   return { verdict: 'differs', location: 'property', differences, current: trace, isOutdated };
 }
-
-/**
- * A schedule without its timers. Older ones also lack the choice of full waits, the suffix for equal statements, some ordinary exits of
- * crashed nodes, and the usual steps of a network's optional choices.
- */
-const essentials = (schedule: Trace['schedule']) =>
-  schedule
-    ?.filter((key) => !/^wait(:full)?$|:exit$|:usual$|:timer(#\d+)?$/.test(key))
-    .map((key) => key.replace(/:by-age$/, ''));
-
-/** Their dates may differ. */
-export const isSameSchedule = (left: Trace['schedule'], right: Trace['schedule']): boolean =>
-  JSON.stringify(left && withoutDate(left)) === JSON.stringify(right && withoutDate(right));
-
-export const hasSameSteps = (left: Trace['schedule'], right: Trace['schedule']): boolean =>
-  isSameSchedule(essentials(left), essentials(right));

@@ -4,7 +4,7 @@
  */
 
 import { NO_HANG } from '../../../language/model/built-in-properties.ts';
-import { hasSameSteps } from '../../../search/replay-schedule.ts';
+import { hasSameSteps } from '../../../search/trace/same-schedule.ts';
 import { startDateOf, withoutDate } from '../../../search/trace/start-date.ts';
 import type { Trace } from '../../../search/trace/trace.ts';
 import { HOUR, MINUTE } from '../../tasks/time.ts';

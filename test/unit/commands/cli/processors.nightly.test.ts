@@ -47,7 +47,6 @@ test('a violation is reported although a later scope would never return', async 
 });
 
 test('a function that never returns in a child process is named, and an interruption ends it: 130', {
-  tags: ['full'],
   timeout: 240_000,
 }, async () => {
   const interrupt = interruptAt(/to stop the check\.\n/);

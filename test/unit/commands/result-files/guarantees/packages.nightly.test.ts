@@ -32,7 +32,6 @@ test('the data of packages counts, unless it differs between runs or machines', 
 }, 240_000);
 
 test('the results that version 1.10 wrote on Node.js 20 pass on any version of Node.js', {
-  tags: ['full'],
   timeout: 240_000,
 }, async () => {
   copyFileSync(new URL('packages-1.10.json', import.meta.url), RESULTS);
