@@ -186,3 +186,22 @@ test('the search restarts if a bound reads a local state only after an event', (
   });
   expectViews(ordered, 3, { unguessed: 200 });
 });
+
+test('a state that has used a fault does not subsume one that has not', () => {
+  const ask = (about: number) => send('other', { kind: 'ask', about: `${about}` });
+  // A crash is the short way to 4, and only a crash leads on from there.
+  const one = role<number>({
+    initial: () => 0,
+    durable: 'everything',
+    actions: { walk: (at) => at < 4 && step(at + 1, ask(at)) },
+    recover: (at) => (at === 0 ? step(4, [0, 1, 2, 3].map(ask)) : at === 4 && step(5)),
+  });
+  const other = role<boolean>({ initial: () => false, on: { ask: () => false } });
+  const roles = { one: { count: 1, role: one }, other: { count: 1, role: other } };
+  const shortcut = spec(protocol({ name: 'shortcut', roles: () => roles }), {
+    ...definition,
+    faults: { crash: 1, restart: 1 },
+    crashing: ['one'],
+  });
+  expectViews(shortcut, 6, { unguessed: 200 });
+});

@@ -1,18 +1,24 @@
-// Small protocols with patterns that the gate's random ones lack.
+// Small models with patterns that the gate's random ones lack.
 import { expect, test } from 'vitest';
 import {
   atMost,
+  behaviour,
+  forEach,
   invariant,
   type ProcessId,
+  processes,
+  refines,
   spec,
   stepInvariant,
+  system,
   vocabulary,
 } from '../../../../checker/index.ts';
 import { searchSpec } from '../search-spec.ts';
 
-const { role, protocol, step, send } = vocabulary<
+const { role, protocol, step, send, start } = vocabulary<
   { readonly kind: 'note'; readonly about: ProcessId | string },
-  'hub' | 'node'
+  'hub' | 'node',
+  'alarm'
 >();
 
 const about = 'a hub that writes to itself';
@@ -71,3 +77,50 @@ test('a property of whole steps sees a step that a bound on one process prunes',
   const { properties } = await searchSpec(counting);
   expect(properties).toMatchObject([{ status: 'violated', exceeds: 'most ≤ 2' }]);
 });
+
+test.each(['fast', 'reference'] as const)(
+  'a durable timer is lost with its disk in the %s engine',
+  async (engine) => {
+    const hub = role({
+      initial: () => ({ at: 'fresh' }),
+      durable: ['at'],
+      durableTimers: ['alarm'],
+      actions: { arm: ({ at }) => at === 'fresh' && step({ at: 'armed' }, start('alarm', 1)) },
+      timers: { alarm: ({ at }) => step({ at: at === 'armed' ? 'rung' : 'haunted' }) },
+    });
+    const arming = spec(withHub(hub), {
+      about,
+      faults: { crash: 1, restart: 1, diskLoss: 1 },
+      crashing: ['hub'],
+      properties: [invariant('it was armed', ({ hub }) => hub.every(({ at }) => at !== 'haunted'))],
+    });
+    expect(await searchSpec(arming, { engine })).toMatchObject({ outcome: 'holds' });
+  },
+);
+
+test.each([0, 1, 2])(
+  'symmetry hides no refinement that fails only for process %i',
+  async (special) => {
+    type Lock = { readonly holder: ProcessId | null };
+    const ids = processes('client', 3);
+    const take = forEach(ids, ({ holder }: Lock, id) => holder === null && { holder: id });
+    const release = () => ({ holder: null });
+    const lock = system({
+      name: 'lock',
+      define: () => behaviour<Lock>({ holder: null }, { take, release }, { symmetric: [ids] }),
+    });
+    const latch = system({
+      name: 'latch',
+      define: () => behaviour({ isOdd: false }, { set: () => ({ isOdd: true }) }),
+    });
+    const refining = spec(lock, {
+      about: 'one client is special',
+      properties: [
+        refines('it is a latch', latch, {
+          map: ({ holder }) => ({ isOdd: holder === ids[special] }),
+        }),
+      ],
+    });
+    expect(await searchSpec(refining, { symmetry: true })).toMatchObject({ outcome: 'violated' });
+  },
+);

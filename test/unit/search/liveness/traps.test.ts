@@ -103,6 +103,12 @@ describe('the classic traps', () => {
     expect((await decided(back, gets(2, weak('go', 'leave')))).status).toBe('violated');
   });
 
+  test('a cycle that avoids the state in which a strongly fair action is enabled', async () => {
+    const inner = ways([0], ['go 0 1', 'go 1 0', 'go 1 2', 'go 2 1', 'leave 2 9']);
+    const found = await decided(inner, gets(9, [weak('go'), strong('leave')]));
+    expect([found.status, statesOf(found)]).toEqual(['violated', [0, 1, 0]]);
+  });
+
   test('weak fairness where the fair action stays enabled', async () => {
     const around = ways([0], ['go 0 1', 'go 1 0', 'leave 0 2', 'leave 1 2']);
     expect((await decided(around, gets(2, weak('leave')))).status).toBe('holds');

@@ -178,6 +178,25 @@ test('fairness preservation of random refinements agrees with brute force', asyn
   for (const count of Object.values(seen)) expect(count).toBeGreaterThan(runs(400) / 10);
 });
 
+test.each([
+  [false, 'holds'],
+  [true, 'violated'],
+])(
+  'a loop may pass an abstract action only if that is weakly fair (strong: %s)',
+  async (isStrong, status) => {
+    const loop = (action: string) => [0, 1].map((from) => ({ action, from, to: 1 - from }));
+    const passing = specOf({
+      moves: loop('a'),
+      abstractMoves: [...loop('A'), { action: 'B', from: 0, to: 2 }],
+      map: [0, 1],
+      fair: [{ isStrong: false, action: 'a' }],
+      kept: [{ isStrong, action: 'B' }],
+    });
+    const { properties } = await checkConfiguration(configure(passing), searching('bfs'));
+    expect(properties[1]?.status).toBe(status);
+  },
+);
+
 test('the map may read messages, even if they determine the abstract action of a step', async () => {
   const { properties } = await checkConfiguration(
     configure(generousSpec),
