@@ -82,6 +82,7 @@ async function checkInterrupted(limit: number) {
 test('nothing holds if the checks after a complete search are cut off', async () => {
   const { result, report } = await checkInterrupted(10);
   expect(result).toMatchObject({ outcome: 'inconclusive', stopped: 'interrupted', states: 6 });
+  expect(result.complete).toBe(false);
   expect(result.properties).toMatchObject([{ status: 'undecided' }]);
   expect(report).toContain('Every state was explored, but the interruption cut off the checks');
 });
