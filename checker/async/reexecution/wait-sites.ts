@@ -14,6 +14,8 @@ export interface WaitSite {
   readonly last: number;
   /** The same for similar points of other executions. */
   readonly key: string;
+  /** Whether no timer is pending, so that only a reading of the clock could notice the wait. */
+  readonly needsReading?: boolean;
 }
 
 /** Beside a server, whose clock also runs by itself, times that differ by less than this are not told apart. */

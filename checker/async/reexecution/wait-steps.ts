@@ -216,13 +216,27 @@ export class WaitSteps {
     return kind === 'timer' && isOpenEnded ? { saved: [environment.time + THIRTY_ONE_DAYS] } : {};
   }
 
+  get #followsStall(): boolean {
+    const wait = this.#step?.wait;
+    return wait?.budget === SLOW_CALL && wait.kind !== 'timer';
+  }
+
+  /** All that earlier waits mean for later ones, as plain data. Points with equal histories are merged unless this tells them apart. */
+  get state(): unknown {
+    const { fakes, environment } = this.#context;
+    const period = this.#period;
+    const calls = [...fakes.calls].map((call) => period?.calls.includes(call));
+    const lasts =
+      period && (calls.includes(true) || environment.time < period.until || isUnused(period));
+    return [this.#unit, lasts ? { ...period, calls } : undefined, this.#followsStall];
+  }
+
   /** Call it before each step other than `LOOK`. */
   beginStep(step: NamedStep): void {
-    const [race, previous] = [this.#race, this.#step];
+    const [race, followsStall] = [this.#race, this.#followsStall];
     this.#step = step;
     this.#looked = this.#lull = this.#race = this.#beforeResponse = undefined;
     const stall = race && longestStallIn(race, this.#allowance(SLOW_CALL, this.#period));
-    const followsStall = previous?.wait?.budget === SLOW_CALL && previous.wait.kind !== 'timer';
     const isCandidate = stall && !followsStall && !this.#owedResponse && !step.wait;
     this.#before = isCandidate ? markSite(this.#context, step, stall.time) : undefined;
   }
@@ -267,6 +281,7 @@ export class WaitSteps {
       now,
       last: endOfLull(this.#lull),
       key: String([now, absent]),
+      needsReading: this.#lull.next === Infinity,
     };
   }
 

@@ -70,20 +70,20 @@ test.each<Row>([
   ['a call ends within a window of two seconds', [48, 10], partway, {}],
   [
     'a second late start passes a sixth timer',
-    [188, 81],
+    [188, 51],
     ticking(6),
     { ...FAST, lateStart: 2, preemptions: 9 },
   ],
   [
     'longestCall lets a call outlast an hour',
-    [27, 4],
+    [27, 3],
     timingOut(3_600_001),
     { longestCall: 7_200_000 },
   ],
-  ['two units give two timeouts in a row', [130, 23], timingOut(5000, 2), { slowCall: 2 }],
-  ['a call is slow in the third round of an interval', [32, 4], slowInRound(3), {}],
-  ['a call outlasts five timers', [131, 67], outlasting(5), { preemptions: 9 }],
-  ['a call outlasts five polls of another task', [94, 61], polling(5), {}],
+  ['two units give two timeouts in a row', [130, 13], timingOut(5000, 2), { slowCall: 2 }],
+  ['a call is slow in the third round of an interval', [32, 3], slowInRound(3), {}],
+  ['a call outlasts five timers', [131, 33], outlasting(5), { preemptions: 9 }],
+  ['a call outlasts five polls of another task', [94, 32], polling(5), {}],
 ])('%s', expectCounts);
 
 const lead: Task = async ({ store }) => (await store.tryLease(10_000)) && store.add(Date.now());

@@ -46,13 +46,13 @@ const timed: Task = async ({ store }) => {
 const FAST = { slowCall: 0 };
 
 test.each<[string, readonly number[], Tasks, Settings]>([
-  ['no call outlasts an hour', [8, 6], timingOut(3_600_001), {}],
-  ['no call outlasts longestCall', [8, 6], timingOut(5000), { longestCall: 4999 }],
-  ['two timeouts in a row need two slow calls', [25, 30], timingOut(5000, 2), { lateStart: 0 }],
-  ['every timer fires on time and in order', [125, 412], { onTime, work }, { lateStart: 0 }],
+  ['no call outlasts an hour', [8, 3], timingOut(3_600_001), {}],
+  ['no call outlasts longestCall', [8, 3], timingOut(5000), { longestCall: 4999 }],
+  ['two timeouts in a row need two slow calls', [25, 19], timingOut(5000, 2), { lateStart: 0 }],
+  ['every timer fires on time and in order', [125, 299], { onTime, work }, { lateStart: 0 }],
   [
     'with lateStart 0, a slow call makes no request late',
-    [328, 364],
+    [328, 296],
     { promptServer },
     { lateStart: 0 },
   ],
@@ -62,8 +62,8 @@ test.each<[string, readonly number[], Tasks, Settings]>([
     { ann: oncePerDay, bob: oncePerDay },
     { ...FAST, lateStart: 0 },
   ],
-  ['one late start passes no sixth timer', [46, 18], ticking(6), { ...FAST, preemptions: 9 }],
-  ['a late start stalls no call, and delays no timer', [42, 94], { timed, work }, FAST],
+  ['one late start passes no sixth timer', [46, 17], ticking(6), { ...FAST, preemptions: 9 }],
+  ['a late start stalls no call, and delays no timer', [42, 81], { timed, work }, FAST],
 ])('%s', async (_, counts, tasks, set) => {
   const countWith = (isLive: boolean) => countOfPass(specOfTasks(isLive, tasks), set);
   expect([await countWith(false), await countWith(true)]).toEqual(counts);

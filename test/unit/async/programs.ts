@@ -20,6 +20,9 @@ export class Store {
   async has(entry: unknown) {
     return this.log.includes(entry);
   }
+  async size() {
+    return this.log.length;
+  }
   async tryLease(milliseconds: number) {
     if (Date.now() < Number(this.values['leaseEnd'])) return false;
     this.values['leaseEnd'] = Date.now() + milliseconds;
