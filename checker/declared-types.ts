@@ -7,6 +7,7 @@ export type {
   AsyncBounds,
   DelayBudget,
   FaultParameters,
+  LevelBound,
   LiveView,
   ParametersAndBounds,
   TimingBudgets,

@@ -4,10 +4,13 @@
  * same order, so they agree even in memory that Holds cannot see. They differ only in how their steps divide the events, and in their cost.
  */
 
-import type { NamedStep } from './enabled-step.ts';
+/** The fields of a `NamedStep` that say whether it is an event. */
+type StepParts = Partial<
+  Readonly<Record<'key' | 'request' | 'response' | 'wait' | 'extreme', unknown>>
+>;
 
 /** All that decides which executions can follow a point of an execution. */
-export interface Point {
+export interface BranchPoint {
   /** A digest of the history, and of the scheduler's own state. */
   readonly state: string;
   /** The task or request that is running. */
@@ -33,7 +36,7 @@ export class History {
   }
 
   /** Calls and responses add their own events, and a wait shows only in what it leads to. Any other step is an event by its name. */
-  beginStep({ key, request, response, wait, extreme }: Partial<NamedStep>): void {
+  beginStep({ key, request, response, wait, extreme }: StepParts): void {
     if (extreme || !(request || response || wait)) this.#text += `\nstep ${key}`;
     this.#isInStep = true;
   }

@@ -3,7 +3,7 @@
 import { cannotSpread } from '../errors.ts';
 import { a, isObject, type Validator } from '../validators.ts';
 import type { ModelInstance } from './instance.ts';
-import type { ParameterDeclarations, ParameterValues } from './parameters.ts';
+import type { ParameterDeclarations, ParameterValues, Unlimited } from './parameters.ts';
 import type { Rules } from './rules.ts';
 import type { Subject } from './subject.ts';
 
@@ -17,7 +17,7 @@ export type SubjectOf<M extends { readonly types?: { readonly subject: Subject }
 
 /** A bound that is part of the model itself. Reports name it only if it has pruned a transition. */
 export interface BuiltInBound {
-  readonly limit: number;
+  readonly limit: number | Unlimited;
   /** The measure of a state. */
   readonly compute: (state: unknown) => number;
   /** Describes the limit for reports, if the bound has pruned the search: `every interleaving with up to 2 preemptions per process`. */

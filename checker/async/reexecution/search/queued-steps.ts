@@ -2,7 +2,7 @@
 
 import { getOrCreate } from '../../../language/collections.ts';
 import { LOOK } from '../enabled-step.ts';
-import type { Point } from '../history.ts';
+import type { BranchPoint } from '../history.ts';
 
 interface QueuedStep {
   readonly key: string;
@@ -16,7 +16,10 @@ export class QueuedSteps {
   readonly #budgets = new Map<string, (readonly number[])[]>();
 
   /** Adds a step, and returns false instead if it has been queued in the same state, with at least as much left of every budget. */
-  add({ state, current, left }: Point, { key, reader, preemptions, cost }: QueuedStep): boolean {
+  add(
+    { state, current, left }: BranchPoint,
+    { key, reader, preemptions, cost }: QueuedStep,
+  ): boolean {
     // A wait may leave the running task as it is, unless the step that follows is fixed.
     const next = key === LOOK ? (reader ?? `after ${current}`) : '';
     const earlier = getOrCreate(this.#budgets, `${state} ${key} ${next}`, () => []);

@@ -27,19 +27,22 @@ export function levelBefore({ deviations, waits }: SearchLevel): SearchLevel | u
 export class WorkList<Entry> {
   /** No group is empty. */
   readonly #groups = new Map<string, Group<Entry>>();
+  /** The group of the entry that has been taken, until `finish`. */
+  #running: Group<Entry> | undefined;
 
   get size(): number {
     return sumOf([...this.#groups.values()], ({ entries }) => entries.size);
   }
 
-  /** Infinity if the list is empty. */
+  /** The lowest cost of an unfinished entry; Infinity if there is none. */
   get lowestCost(): number {
-    return Math.min(...Array.from(this.#groups.values(), ({ cost }) => cost));
+    const costs = Array.from(this.#groups.values(), ({ cost }) => cost);
+    return Math.min(this.#running?.cost ?? Infinity, ...costs);
   }
 
-  /** The level of the next entry. */
+  /** The level of the running entry, or else of the next. */
   get level(): SearchLevel | undefined {
-    const [, group] = this.#first ?? [];
+    const group = this.#running ?? this.#first?.[1];
     return group && { deviations: group.deviations, waits: group.waits };
   }
 
@@ -63,11 +66,17 @@ export class WorkList<Entry> {
   /** Removes the next entry. */
   take(): Entry | undefined {
     const [key = '', group] = this.#first ?? [];
+    this.#running = group;
     for (const entry of group?.entries ?? []) {
       group?.entries.delete(entry);
       if (group?.entries.size === 0) this.#groups.delete(key);
       return entry;
     }
     return undefined;
+  }
+
+  /** Call it once the taken entry has been tried. Ctrl-C may come before that, and its level is then incomplete. */
+  finish(): void {
+    this.#running = undefined;
   }
 }

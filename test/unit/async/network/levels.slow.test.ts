@@ -4,7 +4,7 @@ import { describe, expect, test } from 'vitest';
 import { ProgressDisplay } from '../../../../checker/commands/cli/progress.ts';
 import { check } from '../../../../checker/commands/library/check.ts';
 import { atEnd, inEveryOrder, invariant, spec } from '../../../../checker/index.ts';
-import { progressNotes } from '../../../../checker/output/report/outcome.ts';
+import { progressNotes } from '../../../../checker/output/report/levels.ts';
 import type { LevelProgress } from '../../../../checker/search/engine/result.ts';
 import { Counter } from '../reexecution/counter.ts';
 import { checkNodes, ignore, outcomesOf, PORT, SERVER, specOf } from './support.ts';
@@ -48,6 +48,21 @@ describe('levels', () => {
     const isInTurn = () => !isEarly && Boolean(seen.add(breaks));
     const { verdict } = await checkNodes({ server: () => serve(), client }, isInTurn, set);
     expect([verdict, ...seen]).toEqual(['VIOLATED', 0, 1, 2]);
+  });
+
+  test('maxLevel ends the search after a level, with all its faults', async () => {
+    const tasks = {
+      server: () => serve(),
+      client: () => ({ first: () => void dial().write('a'), second: ignore }),
+    };
+    const searchWith = (set: object) =>
+      check(
+        specOf(tasks, () => true),
+        { set: { disconnect: 1, silentBreaks: false, ...set } },
+      );
+    const { verdict, states, only } = await searchWith({ maxLevel: 0 });
+    expect([verdict, states]).toEqual(['HOLDS', (await searchWith(NONE)).states]);
+    expect(only).toContain('the levels up to 0');
   });
 
   test('an extreme random number shares the preemptions with a silent break', async () => {
@@ -98,7 +113,7 @@ describe('short waits', () => {
       specOf(ticking, () => true),
       { limits: { states: 4 } },
     );
-    expect(progressNotes(result)).toEqual([
+    expect(progressNotes(result, {})).toEqual([
       'Every execution within the bounds that has no deviation was run, but only with short waits beside fast heartbeats.',
     ]);
   });
@@ -208,9 +223,9 @@ test('a long search prints each level that it has completed, once', () => {
         depth: 0,
         megabytes: 0,
         frontier: 7,
-        completedCost: 0,
       },
-      levels: { ...levels, bound: ['preemptions', 1], hasShortWaits: true },
+      coverage: { completedCost: 0, levelSetting: 'maxLevel' },
+      levels: { ...levels, bound: 1, hasShortWaits: true },
     });
   for (const seconds of [9, 11, 12])
     show(seconds, {
@@ -222,7 +237,7 @@ test('a long search prints each level that it has completed, once', () => {
     current: { deviations: 1, waits: 'full' },
   });
   expect(written.join('')).toMatchInlineSnapshot(`
-    "Completed: no deviation, short waits. Next: no deviation, full waits. For a verdict sooner, use --set preemptions=0, or lengthen the heartbeats.
+    "Completed: no deviation, short waits. Next: no deviation, full waits. For a verdict sooner, lengthen the heartbeats, or use --set maxLevel=0. Bugs exist that need more, and such a pass misses them.
     11.0 s  5 executions  +0/s  now with no deviation, full waits  7 queued
     Completed: up to 1 deviation, short waits. Next: 1 deviation, full waits. For a verdict sooner, lengthen the heartbeats.
     "
