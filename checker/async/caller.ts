@@ -3,7 +3,7 @@
 import { currentRuntime } from './runtime/runtime.ts';
 
 /**
- * Returns the name of the task that is calling a method of a fake. A duplicated task is called `NAME again`, and all requests to a
+ * Returns the name of the task that is calling a method of a fake. A duplicated task is called `NAME again`, then `NAME again 2`, and all requests to a
  * server have the server's name. Outside a check, the name is empty.
  */
 export const caller = (): string => currentRuntime()?.caller() ?? '';

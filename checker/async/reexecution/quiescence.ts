@@ -54,6 +54,10 @@ export class Quiescence {
     return this.#work.isPending || this.#untrackedAt === this.#events;
   }
 
+  get events(): number {
+    return this.#events;
+  }
+
   start = (): void => this.#work.start();
   stop = (): void => this.#work.stop();
 

@@ -29,6 +29,7 @@ export interface StepContext {
   /** Notes that a limit has left something out. */
   onLimit(limit: AsyncLimit): void;
   hasBudget(fault: LiveFault): boolean;
+  budgetLeft(fault: LiveFault): number;
   /** Attributes the following code to an actor. After undefined, no switch is a preemption. */
   switchTo(actor: TaskActor | undefined): void;
   /** Notes a response of a server or a fake in this step, without its values. A repetition must observe the same. */

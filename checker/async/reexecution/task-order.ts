@@ -11,6 +11,7 @@ import {
 import type { FakeSteps } from './fake-steps.ts';
 import type { HalfOpenSteps } from './half-open-steps.ts';
 import { pauseSteps } from './pause-steps.ts';
+import type { QuietIntervals } from './quiet-intervals.ts';
 import type { RequestTracker } from './request-tracker.ts';
 import type { ServerSteps } from './server-steps.ts';
 import type { StepContext } from './step-context.ts';
@@ -31,6 +32,7 @@ interface Parts extends StepContext {
   readonly serverSteps: ServerSteps;
   readonly fakeSteps: FakeSteps;
   readonly timerSteps: TimerSteps;
+  readonly intervals: QuietIntervals;
   readonly waits: WaitSteps;
   readonly lastTask: Task | undefined;
 }
@@ -70,7 +72,7 @@ export class TaskOrder implements StepOrder {
     const timeSteps = running[0] || stopsClock ? [] : timerSteps.enabledAfterWaiting();
     const all = [
       ...ready,
-      ...timeSteps,
+      ...this.#parts.intervals.atEnd(timeSteps),
       ...pauseSteps(this.#parts, running, timeSteps.length > 0),
       ...waits.enabled(ready, running, stopsClock),
       ...halfOpen.enabled(ready),

@@ -35,10 +35,10 @@ function startSteps(context: StepContext, task: Task): readonly EnabledStep[] {
     return [{ actor, kind: 'progress', budget: 'restart', tag: 'restart', label: '', take }];
   }
   if (task.hasStarted) return [];
-  const { original } = task.definition;
-  if (task.name === original)
+  const { previous } = task.definition;
+  if (previous === undefined)
     return [{ actor, kind: 'progress', ...START, take: () => task.begin('') }];
-  if (!context.tasks.some(({ name, hasStarted }) => name === original && hasStarted)) return [];
+  if (!context.tasks.some(({ name, hasStarted }) => name === previous && hasStarted)) return [];
   const take = retry(() => task, 'is delivered');
   return [{ actor, kind: 'fault', budget: 'duplication', ...START, take }];
 }

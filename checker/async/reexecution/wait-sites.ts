@@ -30,20 +30,20 @@ export type PendingSite = () => WaitSite | undefined;
 /**
  * Marks the present point of a step. Time commutes with whatever does not read the clock, so only a later reading makes it a site. A new
  * timer counts too, because the code may read the clock when it fires, and no call need be under way then.
- * @param hasTimer whether a timer makes it a site anyway
+ * @param isSite whether it is a site anyway
  */
 export function markSite(
   context: TimedContext,
   step: NamedStep,
   last: number,
-  hasTimer = false,
+  isSite = false,
 ): PendingSite {
   const { environment, tasks, timerSteps } = context;
   const { time: now, timerCount } = environment;
   const readings = readingsOf(context);
   const hasNewTimer = () => timerSteps.deadlines.some(({ id = -1 }) => id >= timerCount);
   return () => {
-    const matters = hasTimer || readingsOf(context) > readings || (readings > 0 && hasNewTimer());
+    const matters = isSite || readingsOf(context) > readings || (readings > 0 && hasNewTimer());
     if (!matters) return undefined;
     const key = String([now, step.key, step.label, tasks.map(({ steps }) => steps)]);
     return { budget: SLOW_CALL, actors: [actorNameOf(step)], now, last, key };

@@ -11,7 +11,7 @@ import { keyOfWait, type NamedWait, stopsAtIdleTimer } from '../../search/trace/
 import { CYCLE } from '../tasks/moments.ts';
 import type { TaskSettings } from '../tasks/settings.ts';
 import { HOUR } from '../tasks/time.ts';
-import { lateText, slowText } from '../tasks/wait-text.ts';
+import { lateText, PAST_INTERVALS, slowText } from '../tasks/wait-text.ts';
 import {
   type Allowance,
   endOfLull,
@@ -47,6 +47,7 @@ import {
   readExpiries,
   type TimedContext,
 } from './passing-time.ts';
+import type { QuietIntervals } from './quiet-intervals.ts';
 import { isApartFrom, markSite, type PendingSite, type WaitSite } from './wait-sites.ts';
 
 /** Beside PostgreSQL, a late start ends this long before the end of a month, so that the server is still in that month too. */
@@ -55,24 +56,28 @@ const MAX_DRIFT = 10_000;
 /** The length of a saved late start until a timer, if no timer is pending. */
 const THIRTY_ONE_DAYS = 31 * 24 * HOUR;
 
+type LiveRace = Race<object> & { readonly pending: readonly CallUnderWay[] };
+
 export class WaitSteps {
   /** Whether the code or a server has had a timer, other than those that drivers keep for their idle connections. */
   hasTimers = false;
   readonly #context: TimedContext;
+  readonly #intervals: QuietIntervals;
   readonly #settings: TaskSettings;
   #unit: LateStart | undefined;
   #period: SlowPeriod<object> | undefined;
   /** The circumstances of the present point, as `enabled` has found them. At most one of them is set. */
   #lull: Lull | undefined;
-  #race: (Race<object> & { readonly pending: readonly CallUnderWay[] }) | undefined;
+  #race: LiveRace | undefined;
   /** Set from the step `LOOK` until the next one. */
   #looked: (Lifetimes & { readonly named: NamedWait | undefined }) | undefined;
   #step: NamedStep | undefined;
   #before: PendingSite | undefined;
   #beforeResponse: PendingSite | undefined;
 
-  constructor(context: TimedContext, settings: TaskSettings) {
+  constructor(context: TimedContext, intervals: QuietIntervals, settings: TaskSettings) {
     this.#context = context;
+    this.#intervals = intervals;
     this.#settings = settings;
   }
 
@@ -93,7 +98,21 @@ export class WaitSteps {
       this.hasTimers ||= this.#context.timerSteps.hasVisibleDeadline;
     this.#lull = isCalm && !stopsClock ? this.#lullIn(ready) : undefined;
     this.#race = !isCalm && !stopsClock && mayBeSlow ? this.#raceIn() : undefined;
-    return this.#lull ? this.#lateStarts(this.#lull) : this.#slowCalls();
+    const steps = this.#lull ? this.#lateStarts(this.#lull) : this.#slowCalls(this.#race);
+    return [...steps, ...this.#pastIntervals()];
+  }
+
+  /** The waits that become possible if the intervals without a ref are quiet. */
+  #pastIntervals(): readonly EnabledStep[] {
+    const [lull, race, { timerSteps }] = [this.#lull, this.#race, this.#context];
+    const intervals = lull || race ? timerSteps.housekeeping : [];
+    const firstRound = Math.min(...intervals.map(({ due }) => due));
+    if (firstRound === Infinity || firstRound <= this.#context.environment.time) return [];
+    const next = timerSteps.nextEventPastIntervals;
+    if (lull) return this.#lateStarts({ ...lull, next }, firstRound);
+    const timers = timerSteps.deadlines.filter(({ id }) => intervals.every((one) => one.id !== id));
+    const isHeldBack = race && timers.length < race.timers.length;
+    return isHeldBack ? this.#slowCalls({ ...race, timers, next }, firstRound) : [];
   }
 
   #lullIn(ready: readonly EnabledStep[]): Lull | undefined {
@@ -128,11 +147,12 @@ export class WaitSteps {
   }
 
   #allowance<Unit>(budget: TimingBudget, unit: Unit | undefined): Allowance<Unit> {
-    const { hasBudget, onLimit } = this.#context;
-    return { hasBudget: hasBudget(budget), unit, onLimit };
+    const { budgetLeft, onLimit } = this.#context;
+    return { left: budgetLeft(budget), unit, onLimit };
   }
 
-  #lateStarts(lull: Lull): readonly EnabledStep[] {
+  /** @param firstRound if set, lists only the waits that pass this round of a quiet interval */
+  #lateStarts(lull: Lull, firstRound = -Infinity): readonly EnabledStep[] {
     if (this.#looked === undefined) return [];
     const { named, changes = [] } = this.#looked;
     const { hasServers, log } = this.#context.environment;
@@ -142,20 +162,22 @@ export class WaitSteps {
       changes: hasServers ? changes : changes.flatMap((time) => [time - 1, time]),
     };
     const passesIdle = lull.next > this.#context.timerSteps.nextDeadline;
+    const passesIntervals = firstRound > -Infinity;
     const stepOf = (wait: PossibleWait<LateStart>) => {
       const { kind, time } = wait;
       const at = kind === 'date' ? (lull.origin + time) % CYCLE : timeInName(wait);
       const isSaved = kind === 'change' && named?.kind === 'timer';
       const name: NamedWait = isSaved ? named : { budget: LATE_START, kind, at };
-      return waitStep({ ...name, passesIdle }, wait.isCharged, () => {
+      return waitStep({ ...name, passesIdle, passesIntervals }, wait.isCharged, () => {
         this.#unit = wait.unit;
-        log.add(undefined, () => lateText(wait, lull));
-        return passTo(this.#context, time);
+        log.add(undefined, () => lateText(wait, lull) + (passesIntervals ? PAST_INTERVALS : ''));
+        return this.#passTo(time, passesIntervals);
       });
     };
     return lateStartsIn(lull, this.#allowance(LATE_START, this.#unit), lifetimes).flatMap(
       (wait) => {
         const { kind, time } = wait;
+        if (time <= firstRound) return [];
         // With a real server, a timer fires in the step that makes it due, so beginning just before it takes another step.
         if (!hasServers || kind !== 'timer' || time - 1 <= lull.now) return stepOf(wait);
         return [stepOf(wait), stepOf({ ...wait, kind: 'almost', time: time - 1, unit: undefined })];
@@ -163,15 +185,17 @@ export class WaitSteps {
     );
   }
 
-  #slowCalls(): readonly EnabledStep[] {
-    const race = this.#race;
-    if (race === undefined || (race.timers.length === 0 && !this.#looked)) return [];
+  #slowCalls(race: LiveRace | undefined, firstRound = -Infinity): readonly EnabledStep[] {
+    if (race === undefined) return [];
     const { environment, current } = this.#context;
     const { longestCall } = this.#settings;
     const waits = slowCallsIn(race, this.#allowance(SLOW_CALL, this.#period), () => this.#looked);
-    return waits.map((wait) => {
+    const passesIntervals = firstRound > -Infinity;
+    return waits.flatMap((wait) => {
       const { kind, time, isCharged, unit } = wait;
-      return waitStep({ budget: SLOW_CALL, kind, at: timeInName(wait) }, isCharged, async () => {
+      if (time <= firstRound) return [];
+      const name: NamedWait = { budget: SLOW_CALL, kind, at: timeInName(wait), passesIntervals };
+      return waitStep(name, isCharged, async () => {
         this.#period = unit;
         const { shorterCall = longestCall } = environment.mode;
         const end = Math.max(
@@ -179,14 +203,21 @@ export class WaitSteps {
           Math.min(time, (unit?.limit ?? Infinity) - longestCall + shorterCall),
         );
         const text = (until: number) =>
-          slowText(until - race.now, race.pending, (call) => call.text());
+          slowText(until - race.now, race.pending, (call) => call.text()) +
+          (passesIntervals ? PAST_INTERVALS : '');
         const line = environment.log.add(undefined, () => text(end));
-        await passTo(this.#context, end);
+        await this.#passTo(end, passesIntervals);
         if (line && environment.time < end) line.text = text(environment.time);
         // No timer has interrupted anything, so letting another task run meanwhile is a preemption.
         if (kind !== 'timer') this.#context.switchTo(current);
       });
     });
+  }
+
+  async #passTo(time: number, passesIntervals: boolean): Promise<void> {
+    if (passesIntervals) await this.#intervals.passBefore(time);
+    if (passesIntervals) this.#context.switchTo(undefined);
+    if (!this.#intervals.isContradicted) await passTo(this.#context, time);
   }
 
   /** Whether `look` may add waits to the steps. */
@@ -258,7 +289,8 @@ export class WaitSteps {
     const hasTimer = this.#context.timerSteps
       .visibleTimers(actor.task)
       .some(({ wait }) => wait > 1);
-    this.#beforeResponse = markSite(this.#context, step, last, hasTimer);
+    const mayAddUp = this.#context.budgetLeft(SLOW_CALL) > 1;
+    this.#beforeResponse = markSite(this.#context, step, last, hasTimer || mayAddUp);
     if (mode.isSlowAfter && !mode.shorterCall && last > now) await probeUntil(this.#context, last);
     return false;
   }

@@ -14,6 +14,9 @@ export function lateText(wait: PossibleWait<LateStart>, lull: Lull, hasBegun = f
   return `${passingText(wait.time - lull.now)} before ${event}${suffix}`;
 }
 
+/** Ends the line of a wait that passes the rounds of quiet intervals. */
+export const PAST_INTERVALS = ', past the rounds of a quiet interval';
+
 export const pauseText = (length: number): string => (length === HOUR ? 'an hour' : `${length} ms`);
 
 export function slowText<Call extends { readonly isAnswered: boolean }>(

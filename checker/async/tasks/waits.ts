@@ -2,7 +2,9 @@
  * The rule for time, which both executors share. Time may pass before any reading of the clock. If nothing is under way, that spends
  * `lateStart`. If a call or its response is, it spends `slowCall`, and lasts at most `longestCall`. Timers fire on time, except in a `pause`.
  *
- * No wait skips a timer, so one unit of a budget may last for several waits.
+ * No wait skips a timer, so one unit of a budget may last for several waits. The exception is a quiet interval: one without a ref, whose
+ * rounds make no call, start no timer, draw no random number and change nothing that properties see. It keeps no execution alive, and each
+ * wait is also tried as if it were not there.
  */
 
 import { type AsyncLimit, LIMITS } from '../../language/spec/async-limits.ts';
@@ -22,7 +24,8 @@ export interface PossibleWait<Unit> {
 
 /** The part of a budget that is left. */
 export interface Allowance<Unit> {
-  readonly hasBudget: boolean;
+  /** How many units are left. */
+  readonly left: number;
   /** The unit that the previous wait has left. */
   readonly unit: Unit | undefined;
   /** Is told of each limit that leaves a wait out. */
@@ -61,8 +64,8 @@ export interface LateStart {
 const continues = (unit: LateStart | undefined, { absent }: Lull): unit is LateStart =>
   unit?.absent.length === absent.length && absent.every((name) => unit.absent.includes(name));
 
-export const mayStartLate = (lull: Lull, { hasBudget, unit }: Allowance<LateStart>): boolean =>
-  lull.next > lull.now && (hasBudget || continues(unit, lull));
+export const mayStartLate = (lull: Lull, { left, unit }: Allowance<LateStart>): boolean =>
+  lull.next > lull.now && (left > 0 || continues(unit, lull));
 
 /** The last moment of a lull at which no timer is due. */
 export const endOfLull = ({ now, origin, next }: Lull): number =>
@@ -71,7 +74,7 @@ export const endOfLull = ({ now, origin, next }: Lull): number =>
 /** The waits in a lull. A request that begins before an expiry or a timer may extend or restart it, so a wait can also end halfway there. */
 export function lateStartsIn(
   lull: Lull,
-  { unit, hasBudget, onLimit }: Allowance<LateStart>,
+  { unit, left, onLimit }: Allowance<LateStart>,
   lifetimes: Lifetimes = {},
 ): readonly PossibleWait<LateStart>[] {
   const { absent, now, origin, next } = lull;
@@ -100,7 +103,24 @@ export function lateStartsIn(
       const isCharged = !isContinued || isExhausted;
       return { kind, time, isCharged, unit: { absent, timers: isCharged ? 1 : unit.timers + 1 } };
     })
-    .filter(({ isCharged }) => hasBudget || !isCharged);
+    .filter(({ isCharged }) => left > 0 || !isCharged);
+}
+
+/** Whether a timer may turn out to be a quiet interval. */
+export const isHousekeeping = ({ kind, hasRef }: PendingTimer): boolean =>
+  kind === 'interval' && !hasRef;
+
+/** How many rounds must be quiet before an execution ends without the rest. Any round that fits into `maxSteps` still counts. */
+export const quietRoundsWith = (maxSteps: number): number =>
+  Math.max(LIMITS.quietRounds.max, maxSteps);
+
+/**
+ * The times at which quiet intervals fire before a wait ends. The first rounds are on time, and one at the last moment stands for all others.
+ * @param end Infinity to test the intervals. Their last round then comes after a month.
+ */
+export function* roundsBefore(end: number, nextDue: () => number, rounds: number) {
+  for (let round = 0; round < rounds && nextDue() < end; round++) yield nextDue();
+  if (nextDue() < end) yield end < Infinity ? end - 1 : nextDue() + LIMITS.lateStart.least;
 }
 
 export type RacingTimer = Pick<PendingTimer, 'kind' | 'wait' | 'due' | 'rounds'>;
@@ -171,7 +191,8 @@ export function newPeriod<Call>(
 
 /**
  * The waits while calls are under way, shortest first.
- * @param lifetimesUntil returns undefined if nothing reads the clock next. Only a timer can then make a wait matter.
+ * @param lifetimesUntil returns undefined if nothing reads the clock next. A wait then matters only if it ends at a timer, or if
+ * another slow call can add to it.
  */
 export function slowCallsIn<Call>(
   race: Race<Call>,
@@ -180,7 +201,8 @@ export function slowCallsIn<Call>(
 ): readonly PossibleWait<SlowPeriod<Call>>[] {
   const forTimer = waitForTimer(race, allowance);
   const longest = longestStallIn(race, allowance);
-  const lifetimes = longest && lifetimesUntil(longest.time);
+  const mayAddUp = allowance.left > Number(longest?.isCharged);
+  const lifetimes = longest && (lifetimesUntil(longest.time) ?? (mayAddUp ? {} : undefined));
   if (!longest || !lifetimes) return forTimer ? [forTimer] : [];
   const moments = momentsIn({ now: race.now, limit: longest.time, ...lifetimes });
   const stalls = [
@@ -193,7 +215,7 @@ export function slowCallsIn<Call>(
 
 function waitForTimer<Call>(
   race: Race<Call>,
-  { unit, hasBudget, onLimit }: Allowance<SlowPeriod<Call>>,
+  { unit, left, onLimit }: Allowance<SlowPeriod<Call>>,
 ): PossibleWait<SlowPeriod<Call>> | undefined {
   const { calls, now, timers, next = Infinity } = race;
   const time = Math.min(next, ...timers.map(({ due }) => due));
@@ -209,23 +231,23 @@ function waitForTimer<Call>(
   const isCovered = unit && !isPaid && time <= Math.min(unit.limit, coverage);
   if (isCovered && unit.waits < LIMITS.slowTimers.max)
     return { kind: 'timer', time, isCharged: false, unit: { ...unit, waits: unit.waits + 1 } };
-  if ((hasBudget || isPaid) && time <= until)
+  if ((left > 0 || isPaid) && time <= until)
     return { kind: 'timer', time, isCharged: !isPaid, unit: { ...fresh, until, waits: 1 } };
-  if (isCovered && !hasBudget) onLimit(LIMITS.slowTimers);
-  else if (hasBudget || hasSameCalls) onLimit(LIMITS.slowRounds);
+  if (isCovered && left === 0) onLimit(LIMITS.slowTimers);
+  else if (left > 0 || hasSameCalls) onLimit(LIMITS.slowRounds);
   return undefined;
 }
 
 /** The longest wait of slow calls that ends before the next timer, if there is one. */
 export function longestStallIn<Call>(
   race: Race<Call>,
-  { unit, hasBudget }: Allowance<SlowPeriod<Call>>,
+  { unit, left }: Allowance<SlowPeriod<Call>>,
 ): PossibleWait<SlowPeriod<Call>> | undefined {
   const { calls, now, timers } = race;
   const isContinued = unit && !unit.hasStalled && isUnderWay(unit, calls);
   const period = isContinued && !isUnused(unit) ? unit : newPeriod(race, unit);
   const time = Math.min(period.limit, ...timers.map(({ due }) => due - 1));
-  if (time <= now || !(isContinued || hasBudget)) return undefined;
+  if (time <= now || !(isContinued || left > 0)) return undefined;
   return { kind: 'limit', time, isCharged: !isContinued, unit: { ...period, hasStalled: true } };
 }
 

@@ -48,6 +48,12 @@ export const LIMITS = {
     ({ least }) =>
       `A late start lasts at most until the end of the first month that ends more than ${least / DAY} days later.`,
   ),
+  quietRounds: limit(
+    'rounds of intervals',
+    { max: 50 },
+    ({ max }) =>
+      `An interval without a ref counts as quiet if ${max} rounds and one after a month have no effect, and its later rounds are then skipped.`,
+  ),
   slowTimers: limit(
     'slow calls',
     { max: 5 },

@@ -21,6 +21,8 @@ export interface NamedWait {
   readonly at?: number | undefined;
   /** Whether it passes over the idle timer of a pool. */
   readonly passesIdle?: boolean;
+  /** Whether it passes the rounds of quiet intervals, and then also any idle timer. */
+  readonly passesIntervals?: boolean;
 }
 
 const WORDS: Readonly<Record<TimingBudget, Partial<Record<WaitKind, string>>>> = {
@@ -37,13 +39,14 @@ const WORDS: Readonly<Record<TimingBudget, Partial<Record<WaitKind, string>>>> =
 };
 
 const PAST_IDLE = 'past-idle';
+const PAST_INTERVALS = 'past-intervals';
 
 /** Ends the name of a step's variant in which the response is slow. */
 export const SLOW_RESPONSE = ':slow-response';
 
 /** Whether the end of a wait depends on which timer counts as the next. */
-const isUpToTimer = ({ budget, kind }: NamedWait): boolean =>
-  budget === LATE_START && ['timer', 'almost', 'halfway'].includes(kind);
+const isUpToTimer = ({ budget, kind, passesIntervals }: NamedWait): boolean =>
+  budget === LATE_START && !passesIntervals && ['timer', 'almost', 'halfway'].includes(kind);
 
 /** Whether a wait counts the idle timer of a pool as the next timer. */
 export const stopsAtIdleTimer = (wait: NamedWait): boolean => isUpToTimer(wait) && !wait.passesIdle;
@@ -51,6 +54,7 @@ export const stopsAtIdleTimer = (wait: NamedWait): boolean => isUpToTimer(wait) 
 export function keyOfWait(wait: NamedWait): string {
   const { budget, kind, at, passesIdle } = wait;
   const key = `wait:${WORDS[budget][kind]}${at === undefined ? '' : `-${at}`}`;
+  if (wait.passesIntervals) return `${key}:${PAST_INTERVALS}`;
   return passesIdle && isUpToTimer(wait) ? `${key}:${PAST_IDLE}` : key;
 }
 
@@ -67,9 +71,10 @@ export function waitNamed(key: string): NamedWait | undefined {
   const [, word, number, suffix] =
     /^wait:([a-z-]+?)(?:-([\d.]+))?(?:[:#]([^:#]+)|$)/.exec(key) ?? [];
   const at = number === undefined ? undefined : Number(number);
+  const passes = { passesIdle: suffix === PAST_IDLE, passesIntervals: suffix === PAST_INTERVALS };
   for (const budget of TIMING_BUDGETS) {
     const kind = word && KINDS.find((one) => WORDS[budget][one] === word);
-    if (kind) return { budget, kind, at, passesIdle: suffix === PAST_IDLE };
+    if (kind) return { budget, kind, at, ...passes };
   }
   return undefined;
 }

@@ -220,6 +220,22 @@ export function pendingTimers({ db, rows }: Setup): void {
     'an interval',
     after(() => setInterval(() => {}, 60_000)),
   );
+  const inServer = (work: () => unknown) => ({
+    world: { db },
+    set: { lateStart: 0, slowCall: 0 },
+    tasks: {
+      ann() {
+        setInterval(work, 60_000).unref();
+        return { add: () => rows(INCREMENT) };
+      },
+    },
+  });
+  gives(['holds'], 'a quiet interval in a server', inServer(Date.now));
+  gives(
+    ['untested', WARNING],
+    'an interval without a ref that has work',
+    inServer(() => rows(INCREMENT).catch(() => {})),
+  );
   gives(
     ['holds'],
     'a cleared timer',

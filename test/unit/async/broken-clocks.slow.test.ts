@@ -80,7 +80,7 @@ test.each<Row>([
     timingOut(3_600_001),
     { longestCall: 7_200_000 },
   ],
-  ['two units give two timeouts in a row', [130, 13], timingOut(5000, 2), { slowCall: 2 }],
+  ['two units give two timeouts in a row', [171, 14], timingOut(5000, 2), { slowCall: 2 }],
   ['a call is slow in the third round of an interval', [32, 3], slowInRound(3), {}],
   ['a call outlasts five timers', [131, 33], outlasting(5), { preemptions: 9 }],
   ['a call outlasts five polls of another task', [94, 32], polling(5), {}],

@@ -5,7 +5,8 @@ import { keyOfWait, timingBudgetOf, waitNamed } from '../../../checker/search/tr
 
 test('the reference repeats the table of limits', () => {
   const page = readFileSync('docs/reference/the-search-of-async-code.md', 'utf8');
-  const rows = [...page.matchAll(/^\| (.+) \| (.+) \|$/gm)].slice(1);
+  const table = page.slice(page.indexOf('## Built-in limits'));
+  const rows = [...table.matchAll(/^\| (.+) \| (.+) \|$/gm)].slice(1);
   expect(rows.map(([, subject, caveat]) => [subject?.toLowerCase(), caveat])).toEqual(
     Object.values(LIMITS).map(({ subject, caveat }) => [subject, caveat]),
   );

@@ -2,12 +2,16 @@
 
 import { ModelError } from '../../../language/errors.ts';
 import type { Finding } from '../../../language/findings/finding.ts';
+import type { SourceLocation } from '../../../language/findings/source-location.ts';
+import { callerLocation } from '../../../language/findings/stack.ts';
 import { RandomChoices } from '../../../language/sources/random-choices.ts';
 import { canonicalKey } from '../../../language/values/canonical-key.ts';
 import { RecentCache } from '../../modules/recent-cache.ts';
 import { rejectOutsidePromises, withWaitLocation } from '../../runtime/outside-promises.ts';
 import { UnlocatedOperation } from '../../runtime/runtime.ts';
+import type { TaskRun } from '../../tasks/duplicates.ts';
 import { formatExactly } from '../../tasks/values/format-value.ts';
+import { quietRoundsWith } from '../../tasks/waits.ts';
 import { ChangedResults } from './changed-results.ts';
 import type { EventLog, ProcessSnapshot } from './event-log.ts';
 import {
@@ -31,9 +35,11 @@ export class ReplayGroup {
   readonly choices = new RandomChoices();
   readonly changedResults = new ChangedResults();
   readonly tasks: ProcessProgram['tasks'];
+  readonly quietRounds: number;
 
-  constructor(tasks: ProcessProgram['tasks']) {
+  constructor(tasks: ProcessProgram['tasks'], maxSteps: number) {
     this.tasks = tasks;
+    this.quietRounds = quietRoundsWith(maxSteps);
   }
 
   findings(): readonly Finding[] {
@@ -51,8 +57,9 @@ export class Replayer {
   #isServer = false;
   #hasResult = false;
 
-  constructor(name: string, code: TaskCode, connect: Connect, group: ReplayGroup) {
-    this.#program = { name, code, connect, tasks: group.tasks, onChoice: group.choices.record };
+  constructor(run: TaskRun<TaskCode>, connect: Connect, group: ReplayGroup) {
+    const { tasks, quietRounds, choices } = group;
+    this.#program = { ...run, connect, tasks, quietRounds, onChoice: choices.record };
     this.#group = group;
     group.replayers.push(this);
   }
@@ -62,6 +69,16 @@ export class Replayer {
     const draw = extreme ? `${extreme.events} ${extreme.index} ${extreme.end}` : '';
     const key = `${incarnation} ${startTime} ${draw} ${canonicalKey(events)}`;
     return this.#snapshots.get(key) ?? this.#snapshots.set(key, this.#compute(log));
+  }
+
+  /** Where the code has started a timer. Capturing a stack is slow, so this takes another replay. */
+  locateTimer(log: EventLog, timer: number): SourceLocation | undefined {
+    let locate: ReturnType<typeof callerLocation> | undefined;
+    const onTimer = (id: number) => {
+      if (id === timer) locate = callerLocation();
+    };
+    replayProcess({ ...this.#program, onTimer }, log);
+    return locate?.();
   }
 
   #compute(log: EventLog): ProcessSnapshot {

@@ -40,8 +40,12 @@ const STEPS: Readonly<Record<TaskFault, Steps>> = {
   crash: crashSteps,
   restart: (process, state, { processes }) =>
     process.taskIn(state).at === 'down' ? startSteps('restarts', process, state, processes) : [],
-  duplication: (process, state, { processes }) =>
-    process.taskIn(state).at === 'idle' ? startSteps('begins', process, state, processes) : [],
+  duplication(process, state, { processes }) {
+    const isIdle = (one: Process | undefined) => one?.taskIn(state).at === 'idle';
+    const isNext =
+      isIdle(process) && !isIdle(processes.find(({ name }) => name === process.previous));
+    return isNext ? startSteps('begins', process, state, processes) : [];
+  },
   loss(process, state) {
     const active = process.activeIn(state);
     return active?.ready.flatMap((ready) => lossSteps(process, active, ready)) ?? [];

@@ -4,6 +4,7 @@
  */
 
 import type { SystemAction } from '../../../language/model/instance.ts';
+import { LIMITS } from '../../../language/spec/async-limits.ts';
 import type { Configuration } from '../../../language/spec/configuration.ts';
 import { limitsAfter, startStopwatch } from '../../../search/limits/stopwatch.ts';
 import type { Monitor, MonitoredExploration } from '../../../search/pipeline/monitor.ts';
@@ -18,7 +19,7 @@ export const CLOCK = 'the clock';
 export function withWaitsLast(
   search: Monitor,
   processes: readonly Process[],
-  { caveats }: Waits,
+  { caveats, onLimit }: Waits,
   actionsForTimers: readonly SystemAction[],
 ): Monitor {
   const readsDates = () => processes.some((process) => process.readsDates);
@@ -32,6 +33,7 @@ export function withWaitsLast(
     const searchIn = async (restricted: Configuration) => {
       const limits = limitsAfter(options.limits, elapsed());
       const result = await search(engine, restricted, declared, { ...options, limits });
+      if (processes.some((process) => process.hasQuietInterval)) onLimit(LIMITS.quietRounds);
       return caveats.size > 0 ? { ...result, caveats: [...caveats].sort() } : result;
     };
     // Only an exhaustive search in this thread shows how the code uses the clock, and a folder on disk belongs to one search.
