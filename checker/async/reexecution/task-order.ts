@@ -1,5 +1,6 @@
 /** The order of steps for tasks beside real servers or live fakes: anything that is ready may come next, and time passes when nothing is. */
 
+import { REVERSAL_TEXT } from '../tasks/random-ids.ts';
 import type { BlockedRequests } from './blocked-requests.ts';
 import {
   type EnabledStep,
@@ -7,6 +8,7 @@ import {
   isStart,
   type NamedStep,
   nameSteps,
+  REVERSE_IDS,
 } from './enabled-step.ts';
 import type { FakeSteps } from './fake-steps.ts';
 import type { HalfOpenSteps } from './half-open-steps.ts';
@@ -76,6 +78,7 @@ export class TaskOrder implements StepOrder {
       ...pauseSteps(this.#parts, running, timeSteps.length > 0),
       ...waits.enabled(ready, running, stopsClock),
       ...halfOpen.enabled(ready),
+      ...(this.#parts.schedule.length === 0 ? [this.#reverseIds()] : []),
     ];
     if (!environment.mode.isSerial) all.push(...fakeSteps.commitFaults(all));
     return nameSteps(all.length === 0 || all.some(isNonFault) ? all : [this.#end(), ...all], names);
@@ -86,6 +89,15 @@ export class TaskOrder implements StepOrder {
     const continuing = direct.filter((step) => !isStart(step));
     const isWaiting = this.#parts.tasks.some(({ unfinishedCalls }) => unfinishedCalls.length > 0);
     return isWaiting || continuing.length > 0 ? continuing : direct;
+  }
+
+  #reverseIds(): EnabledStep {
+    const { environment } = this.#parts;
+    const take = () => {
+      environment.reversesIds = true;
+      environment.log.add(undefined, () => REVERSAL_TEXT);
+    };
+    return { actor: undefined, kind: 'fault', tag: REVERSE_IDS, label: '', take };
   }
 
   /** The alternative to faults that could still happen when all else is done. */

@@ -50,7 +50,7 @@ const COMMON = { about: 'a spec to change', properties: [invariant('anything', (
 
 /** A spec to which the setting applies. */
 const specFor = (name: string, fields: object): Spec =>
-  name === 'preemptions' || name === 'maxSteps'
+  ['preemptions', 'maxSteps', 'maxLevel'].includes(name)
     ? spec(tasks, { ...COMMON, ...fields })
     : spec(counting, {
         ...COMMON,

@@ -7,7 +7,7 @@ import { deadSessions, lateCommands, lateCommits } from './half-open-situations.
 import { timeInPostgres, timeInRedis } from './late-start-situations.ts';
 import { deadlocks, locks, singleStatements } from './postgres-situations.ts';
 import { crashes, guards, lostResponses, nodeFeatures, secrets } from './process-situations.ts';
-import { counters, waits } from './redis-situations.ts';
+import { counters, randomIds, waits } from './redis-situations.ts';
 import { serialErrorsOfRedis, serialOutcomes } from './serializable-situations.ts';
 import { overtakingMessages } from './session-situations.ts';
 import {
@@ -40,6 +40,7 @@ export const CHOSEN = {
   nodeFeatures,
   secrets,
   counters,
+  randomIds,
   waits,
   serialErrorsOfRedis,
   serialOutcomes,

@@ -36,6 +36,7 @@ const OPERATIONS = {
   both: (store, name) => Promise.all([1, 2].map((part) => call(store, 'put', `${name}.${part}`))),
   sleep: (_, name) => sleep(1000).then(() => note(`${name} wakes`)),
   timer: (_, name) => void setTimeout(() => note(`${name} fires`), 700),
+  sweep: (_, name) => void setInterval(() => log.at(-1) !== name && note(name), 900).unref(),
   async timeout(store, name) {
     const timer = setTimeout(() => note(`${name} times out`), 500);
     await call(store, 'put', name);
@@ -70,6 +71,8 @@ export const programs: fc.Arbitrary<Program> = fc.record({
     {},
     { lateStart: 0 },
     { preemptions: 1 },
+    { maxLevel: 2 },
+    { maxLevel: 2, loss: 1, slowCall: 2 },
     { preemptions: 1, lateStart: 0, slowCall: 2 },
     { preemptions: 1, lateStart: 2, slowCall: 0 },
     { preemptions: 1, lateStart: 0, loss: 1 },

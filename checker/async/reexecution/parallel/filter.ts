@@ -142,6 +142,7 @@ async function run(prefix: Prefix, schedules: Schedules, runner: Runner, lessons
       },
       onEnd: async (execution) => {
         runner.evidence.hasShortWaits ||= execution.environment.network?.hasShortWaits === true;
+        runner.evidence.hasTwoIds ||= execution.hasTwoIds;
         clock = await clockUseOf(execution, lessons.needsOutcomes);
       },
     });

@@ -42,6 +42,8 @@ export class ExecutionEvidence {
   hasReachedEnd = false;
   /** Whether any execution on a network has had short waits. */
   hasShortWaits = false;
+  /** Whether any execution without a network has drawn two random ids. */
+  hasTwoIds = false;
 
   constructor(intentions: Intentions, fields = new KnownFields()) {
     this.outcomes = new TaskOutcomes(intentions);

@@ -65,6 +65,7 @@ export class ExecutionCache {
       caller: () => read('caller', inputs.caller()),
       seed: () => read('seed', inputs.seed()),
       time: () => read('time', inputs.time()),
+      reversesIds: () => read('reversesIds', inputs.reversesIds()),
     };
     const run = () => execute(this.#name, this.#data, state, event, tracked);
     const first = this.#hidden.watch(label, run);

@@ -83,12 +83,13 @@ class FakeExecution {
     this.#rejectFailures(label, completion);
     const now = this.#observe();
     const isSame = now.json === jsonBefore && areSame(before, now);
-    const { slept, hasReadDate } = this.runtime.host;
+    const { slept, hasReadDate, ids } = this.runtime.host;
     return {
       sleeps,
       slept,
       writesBeforeSleep,
       hasReadDate,
+      ids,
       isSynchronous: this.#isSynchronous,
       returnsPromise: this.#returnsPromise,
       outcome: completion && this.#outcomeOf(label, completion, now),

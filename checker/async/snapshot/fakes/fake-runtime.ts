@@ -16,6 +16,8 @@ export interface CallInputs {
   seed(): string;
   /** The milliseconds since the virtual clock started. */
   time(): number;
+  /** Whether random ids have their second order. */
+  reversesIds(): boolean;
 }
 
 type TimerEntry = readonly [id: number, timer: PendingTimer];
@@ -35,6 +37,8 @@ class FakeHost extends VirtualHost {
   origin: number | undefined;
   inputs: CallInputs | undefined;
   draw: ((limit: number) => number) | undefined;
+  /** The random ids that the present call has drawn. */
+  ids: (readonly number[])[] = [];
   #count = 0;
 
   override readonly timers = new VirtualTimers({
@@ -49,6 +53,8 @@ class FakeHost extends VirtualHost {
     super({
       onChoice,
       seed: '',
+      onId: (digits) => this.ids.push(digits),
+      reversesIds: () => this.inputs?.reversesIds() === true,
       time: () => this.#start() + (this.age === undefined ? 0 : this.slept),
     });
   }
@@ -83,7 +89,7 @@ export class FakeRuntime implements Runtime {
   /** Starts a call or the callback of a timer. */
   begin(inputs: CallInputs, label: string, age?: number): void {
     Object.assign(this.host, { inputs, label, age });
-    Object.assign(this.host, { slept: 0, hasReadDate: false, draw: undefined });
+    Object.assign(this.host, { slept: 0, hasReadDate: false, draw: undefined, ids: [] });
     this.host.beginCallback(true);
   }
 

@@ -23,6 +23,7 @@ interface LoggedEvent extends Omit<FakeEvent, 'args'> {
   readonly caller: string;
   readonly seed: string;
   readonly time: number;
+  readonly reversesIds?: true;
 }
 
 /**
@@ -54,19 +55,32 @@ export interface FakeEventResult {
   /** Whether the call has changed the data before it first slept. */
   readonly writesBeforeSleep: boolean;
   readonly hasReadDate: boolean;
+  /** The random ids that the call has drawn. */
+  readonly ids: readonly (readonly number[])[];
   /** Whether the method has returned a value without a promise. */
   readonly isSynchronous: boolean;
   readonly returnsPromise: boolean;
 }
 
 export function toLogged({ args, ...event }: FakeEvent, inputs: CallInputs): LoggedEvent {
-  const { caller, seed, time } = inputs;
-  return { ...event, ...(args && { given: args }), caller: caller(), seed: seed(), time: time() };
+  const { caller, seed, time, reversesIds } = inputs;
+  const values = { caller: caller(), seed: seed(), time: time() };
+  return {
+    ...event,
+    ...(args && { given: args }),
+    ...values,
+    ...(reversesIds() && { reversesIds: true }),
+  };
 }
 
 export function fromLogged(logged: LoggedEvent): readonly [FakeEvent, CallInputs] {
-  const { given: args = [], caller, seed, time, ...event } = logged;
-  const inputs = { caller: () => caller, seed: () => seed, time: () => time };
+  const { given: args = [], caller, seed, time, reversesIds = false, ...event } = logged;
+  const inputs = {
+    caller: () => caller,
+    seed: () => seed,
+    time: () => time,
+    reversesIds: () => reversesIds,
+  };
   return [{ ...event, args }, inputs];
 }
 

@@ -10,6 +10,7 @@ import { RecentCache } from '../../modules/recent-cache.ts';
 import { rejectOutsidePromises, withWaitLocation } from '../../runtime/outside-promises.ts';
 import { UnlocatedOperation } from '../../runtime/runtime.ts';
 import type { TaskRun } from '../../tasks/duplicates.ts';
+import { DrawnIds } from '../../tasks/random-ids.ts';
 import { formatExactly } from '../../tasks/values/format-value.ts';
 import { quietRoundsWith } from '../../tasks/waits.ts';
 import { ChangedResults } from './changed-results.ts';
@@ -33,6 +34,7 @@ const SHORT_LOG = 16;
 export class ReplayGroup {
   readonly replayers: Replayer[] = [];
   readonly choices = new RandomChoices();
+  readonly ids = new DrawnIds();
   readonly changedResults = new ChangedResults();
   readonly tasks: ProcessProgram['tasks'];
   readonly quietRounds: number;
@@ -58,16 +60,28 @@ export class Replayer {
   #hasResult = false;
 
   constructor(run: TaskRun<TaskCode>, connect: Connect, group: ReplayGroup) {
-    const { tasks, quietRounds, choices } = group;
-    this.#program = { ...run, connect, tasks, quietRounds, onChoice: choices.record };
+    const { tasks, quietRounds, choices, ids } = group;
+    this.#program = {
+      ...run,
+      connect,
+      tasks,
+      quietRounds,
+      onChoice: choices.record,
+      onId: ids.note,
+    };
     this.#group = group;
     group.replayers.push(this);
+  }
+
+  /** The random ids of all processes. */
+  get ids(): DrawnIds {
+    return this.#group.ids;
   }
 
   replay(log: EventLog): ProcessSnapshot {
     const { events, life: incarnation = 0, began: startTime = 0, extreme } = log;
     const draw = extreme ? `${extreme.events} ${extreme.index} ${extreme.end}` : '';
-    const key = `${incarnation} ${startTime} ${draw} ${canonicalKey(events)}`;
+    const key = `${incarnation} ${startTime} ${draw} ${log.reversesIds} ${canonicalKey(events)}`;
     return this.#snapshots.get(key) ?? this.#snapshots.set(key, this.#compute(log));
   }
 

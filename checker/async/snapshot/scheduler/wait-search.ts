@@ -34,7 +34,8 @@ export function withWaitsLast(
       const limits = limitsAfter(options.limits, elapsed());
       const result = await search(engine, restricted, declared, { ...options, limits });
       if (processes.some((process) => process.hasQuietInterval)) onLimit(LIMITS.quietRounds);
-      return caveats.size > 0 ? { ...result, caveats: [...caveats].sort() } : result;
+      const all = [...caveats, ...(result.caveats ?? [])].sort();
+      return all.length > 0 ? { ...result, caveats: all } : result;
     };
     // Only an exhaustive search in this thread shows how the code uses the clock, and a folder on disk belongs to one search.
     const isStaged = actionsForTimers[0] && ['bfs', 'dfs'].includes(strategy) && !disk && !prefix;
@@ -42,7 +43,8 @@ export function withWaitsLast(
       if (index > 0 && readsDates()) break;
       const result = await searchIn(restrict(configuration));
       const isViolated = !keepGoing && violates(result, configuration);
-      if (isViolated || !result.exploration.complete || isEnough()) return { ...result, restrict };
+      if (isViolated || !result.exploration.complete || isEnough())
+        return { ...result, restrict: (whole) => restrict(result.restrict?.(whole) ?? whole) };
     }
     return searchIn(configuration);
   };
@@ -62,7 +64,7 @@ const restrictedTo =
   };
 
 /** For a variant, only the property that it names counts. */
-function violates(
+export function violates(
   { exploration, violation }: MonitoredExploration,
   { properties, violates: expected }: Configuration,
 ): boolean {

@@ -1,0 +1,159 @@
+/** The two orders of random ids, with both executors. */
+
+import { randomBytes, randomUUID } from 'node:crypto';
+import { describe, expect, test } from 'vitest';
+import { check } from '../../../checker/commands/library/check.ts';
+import { inEveryOrder, invariant, type Spec, serializable, spec } from '../../../checker/index.ts';
+import { run } from '../commands/cli/fake-io.ts';
+import { countOfPass, countUntilViolation } from './counts.ts';
+import { sleep, specOfTasks, storeNever, type Task, type Tasks } from './programs.ts';
+import { comparable, searchWith } from './reexecution/parallel/in-process.ts';
+import { PUNCTUAL, RESTART } from './rows.ts';
+
+const addId: Task = ({ store }) => store.add(randomUUID());
+
+const addTwo =
+  (newId: () => string): Task =>
+  ({ store }) =>
+    store.add(newId()).then(() => store.add(newId()));
+
+const afterTimeout: Task = async (world) => {
+  let isLate = false;
+  const timer = setTimeout(() => (isLate = true), 100);
+  await world.store.get('work');
+  clearTimeout(timer);
+  if (isLate) await addTwo(randomUUID)(world);
+};
+
+const fromPool: Task = (world) => {
+  const bytes = Array.from(crypto.getRandomValues(new Uint8Array(128)));
+  return addTwo(() => Buffer.from(bytes.splice(0, 8)).toString('hex'))(world);
+};
+
+const afterAnn: Task = async (world) => (await world.store.size()) === 1 && addId(world);
+
+/** One spec for each order of the first two ids, so that one of them needs the complemented bytes. */
+const inEachOrder = (specOf: (isWrong: (ids: readonly unknown[]) => boolean) => Spec) =>
+  [true, false].map((isRising) =>
+    specOf(([first, second]) => second !== undefined && `${first}` < `${second}` === isRising),
+  );
+
+async function expectViolations(specs: readonly Spec[], set = {}): Promise<void> {
+  for (const subject of specs) expect(await countUntilViolation(subject, set)).toBeTypeOf('number');
+}
+
+class Table {
+  ids: string[];
+  constructor(ids: string[] = []) {
+    this.ids = ids;
+  }
+  async insert() {
+    this.ids.push(randomUUID());
+  }
+  /** A pending timer makes a snapshotted fake repeat its calls from a log. */
+  async insertAndSweep() {
+    setTimeout(() => {}, 60_000);
+    await this.insert();
+  }
+}
+
+describe.each([
+  ['snapshotted', false],
+  ['live', true],
+])('with %s fakes', (_, isLive) => {
+  const specsOf = (tasks: Tasks) =>
+    inEachOrder((isWrong) =>
+      specOfTasks(isLive, tasks, { properties: [storeNever(({ log }) => isWrong(log))] }),
+    );
+
+  test.each<[string, Tasks, object?]>([
+    ['UUIDs', { ann: addTwo(randomUUID) }],
+    ['random bytes', { ann: addTwo(() => randomBytes(8).toString('hex')) }],
+    ['ids from one pool of bytes', { ann: fromPool }],
+    ['the ids of two tasks', { ann: addId, bob: afterAnn }],
+    ['ids that only a slow call leads to', { ann: afterTimeout }],
+    ['the ids of two attempts', { ann: addId }, RESTART],
+  ])('%s have both orders', (_, tasks, set) => expectViolations(specsOf(tasks), set));
+
+  test.each(['insert', 'insertAndSweep'] as const)("so have the ids of a fake's %s", (method) => {
+    const ann = ({ table }: { table: Omit<Table, 'ids'> }) =>
+      table[method]().then(() => table[method]());
+    const definition = { name: 'table', tasks: { ann } };
+    const model = isLive
+      ? inEveryOrder({ ...definition, world: () => ({ table: new Table() }) })
+      : inEveryOrder({ ...definition, world: { table: new Table() } });
+    const specs = inEachOrder((isWrong) =>
+      // The two models have different types.
+      spec(model as never, {
+        about: 'two rows',
+        properties: [invariant('in order', (state) => !isWrong(Object(state).table.ids))],
+      }),
+    );
+    return expectViolations(specs, PUNCTUAL);
+  });
+
+  test('the second order is a preemption, and a pass says which were tried', async () => {
+    const subject = specOfTasks(isLive, { ann: addTwo(randomUUID) });
+    const caveatsWith = async (...options: string[]) =>
+      (await run(['check', 'store', ...options], [subject])).out.match(/.*random ids.*/g);
+    expect(await caveatsWith()).toEqual([expect.stringContaining('Two orders of random ids')]);
+    expect(await caveatsWith('--set=preemptions=0')).toEqual([
+      expect.stringContaining('Only one order of random ids'),
+    ]);
+  });
+
+  test('one id adds nothing to a search', async () => {
+    const countWith = (id: () => string) =>
+      countOfPass(specOfTasks(isLive, { ann: ({ store }) => store.add(id()) }));
+    expect(await countWith(randomUUID)).toBe(await countWith(() => 'fixed'));
+  });
+
+  test('a saved trace replays with its order', async () => {
+    const texts: string[] = [];
+    for (const subject of specsOf({ ann: addTwo(randomUUID) })) {
+      const { out, files } = await run(['check', 'store'], [subject]);
+      const trace = [...files.keys()].find((name) => name.endsWith('.json')) ?? '';
+      expect((await run(['replay', trace], [subject], { files })).out).toContain('confirmed');
+      texts.push(...(out.match(/random ids sort in the opposite order/g) ?? []));
+    }
+    expect(texts).toHaveLength(1);
+  });
+});
+
+describe('in re-executed code', () => {
+  test('the ids that the world draws have both orders', () => {
+    const model = inEveryOrder({
+      name: 'seeded',
+      world: () => ({ table: new Table([randomUUID(), randomUUID()]) }),
+      tasks: { ann: ({ table }) => table.insert() },
+    });
+    const specs = inEachOrder((isWrong) =>
+      spec(model, {
+        about: 'two old rows',
+        properties: [
+          invariant('in order', ({ ann, table }) => ann.at !== 'done' || !isWrong(table.ids)),
+        ],
+      }),
+    );
+    return expectViolations(specs);
+  });
+
+  test('a parallel search tries the same executions', async () => {
+    const subject = specOfTasks(true, { ann: afterTimeout, bob: () => sleep(50) });
+    const alone = comparable(await searchWith(0, subject));
+    expect(alone.reexecution.caveats).toContainEqual(expect.stringContaining('Two orders'));
+    expect(comparable(await searchWith(2, subject))).toEqual(alone);
+  });
+
+  test('serializable keeps the order of the serial executions', async () => {
+    const ann: Task = ({ store }) => {
+      const [first, second] = [randomUUID(), randomUUID()];
+      return store.set('isRising', first < second);
+    };
+    const result = await check(specOfTasks(true, { ann }, { properties: [serializable()] }));
+    expect([result.outcome, result.reexecution?.caveats]).toEqual([
+      'holds',
+      expect.arrayContaining(['Only one order of random ids was tried.']),
+    ]);
+  });
+});
