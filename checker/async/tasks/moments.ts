@@ -3,7 +3,8 @@
  * moments stand for all others: timers, stored expiries, the changes that bisection finds, the dates that matter, and the limit of the wait.
  */
 
-import { LIMITS } from '../../language/spec/async-limits.ts';
+import { addCount } from '../../language/collections.ts';
+import { type AsyncLimit, LIMITS } from '../../language/spec/async-limits.ts';
 import { uniqueBy } from '../../language/values/sort-by-key.ts';
 import { HOUR, MINUTE } from './time.ts';
 
@@ -79,22 +80,15 @@ export const withoutTimes = (text: string): string => text.replaceAll(VOLATILE, 
 export const withoutNumbers = (text: string): string =>
   withoutTimes(text).replaceAll(/[\d:.-]{4,}/g, '');
 
-/** The behaviour of a task or a request that continues at some time and runs alone. */
+/** The behaviour of a task or a request that continues at some time, and runs before all others until it ends. */
 export interface Course {
-  /** Its calls and timers, without any values. */
+  /** Its calls and timers until it first has to wait, without any values. */
   readonly calls: string;
-  /** The values that it sends, receives and stores. */
-  readonly data: string;
+  /** The values that it sends, receives and stores until then. */
+  readonly data: readonly string[];
+  /** Its later steps, its result and the data that it leaves. They are compared separately, because each sleep would repeat a change. */
+  readonly ending: readonly string[];
 }
-
-/** A task or a request that begins late is followed for this many steps. */
-export const COURSE_LENGTH = 8;
-
-/** At most this many changes of one course are looked for. */
-const MAX_CHANGES = 4;
-
-/** Each weekday may have a course of its own. */
-const MAX_DATES = 7;
 
 /** Just above the lifetimes that people choose. If both ends of a wait have the same course, a window between them may begin at one. */
 export const ROUND_LENGTHS = [
@@ -103,19 +97,55 @@ export const ROUND_LENGTHS = [
   ...[1, 2, 6, 12, 24, 48, 7 * 24, 14 * 24].map((hours) => HOUR * hours),
 ].map((length) => length + 1000);
 
-const inDetail = ({ calls, data }: Course): string => calls + withoutTimes(data);
-const inOutline = ({ calls, data }: Course): string => calls + withoutNumbers(data);
-const byCalls = ({ calls }: Course): string => calls;
+/** Separates the values in serialised data. A quoted string is one value. */
+const TOKEN = /("[^"\\]*(?:\\.[^"\\]*)*"|[\s,:{}[\]()]+)/;
+
+/** The values in some texts, by their places. A value whose length varies moves only the others in its own text. */
+const valuesIn = (texts: readonly string[]): ReadonlyMap<string, string> =>
+  new Map(
+    texts.flatMap((text, index) =>
+      withoutTimes(text)
+        .split(TOKEN)
+        .map((value, at) => [`${index} ${at}`, value] as const),
+    ),
+  );
+
+/** The texts without their times, and without the values at some places. */
+function textWithout(ignored: ReadonlySet<string>, texts: readonly string[]): string {
+  if (ignored.size === 0) return withoutTimes(String(texts));
+  return String(
+    [...valuesIn(texts)].flatMap(([place, value]) => (ignored.has(place) ? [] : value)),
+  );
+}
+
+/** The places at which a series of samples has more than `max` different values. */
+function variedPlaces(samples: readonly (readonly string[])[], max: number): readonly string[] {
+  const entries = samples.flatMap((texts) => [...valuesIn(texts)]);
+  const counts = new Map<string, number>();
+  for (const [place] of uniqueBy(entries, String)) addCount(counts, place);
+  return [...counts].flatMap(([place, count]) => (count > max ? place : []));
+}
 
 /**
- * One phase for each course, or none if the date makes no difference. Data that keeps changing is disregarded.
+ * One phase for each course, or none if the date makes no difference. Values that keep changing are disregarded.
  * @param courses those of the code if it begins at each of `PHASES`
  */
-export function phasesThatMatter(courses: readonly Course[]): readonly number[] {
-  const distinct = (keyOf: (course: Course) => string) =>
-    uniqueBy([...courses.entries()], ([, course]) => keyOf(course));
-  const few = [inDetail, inOutline].map(distinct).find(({ length }) => length <= MAX_DATES);
-  const chosen = (few ?? distinct(byCalls)).slice(0, MAX_DATES);
+export function phasesThatMatter(
+  courses: readonly Course[],
+  onLimit: (limit: AsyncLimit) => void,
+): readonly number[] {
+  const { max } = LIMITS.dates;
+  const samples = courses.map(({ data, ending }) => [...ending, ...data]);
+  const distinct = (textOf: (texts: readonly string[]) => string) =>
+    uniqueBy([...samples.entries()], ([index, texts]) => courses[index]?.calls + textOf(texts));
+  let chosen = distinct((texts) => withoutTimes(String(texts)));
+  if (chosen.length > max) chosen = distinct((texts) => withoutNumbers(String(texts)));
+  if (chosen.length > max) {
+    onLimit(LIMITS.dates);
+    const ignored = new Set(variedPlaces(samples, max));
+    chosen = distinct((texts) => textWithout(ignored, texts));
+  }
+  if (chosen.length > max) chosen = distinct(() => '').slice(0, max);
   return chosen.length > 1 ? chosen.flatMap(([index]) => PHASES[index] ?? []) : [];
 }
 
@@ -125,54 +155,116 @@ export interface Span {
   readonly last: number;
   /** The precision in milliseconds. Default: 1. */
   readonly grain?: number;
-  /** The changes of other courses, which are tried first. */
-  readonly likely?: readonly number[];
-  /** Whether to look for a window although both ends agree. That is too slow to do at every point of a search. */
+  /** The changes of other courses, which are tried first. Bisection adds all that it finds, even those that it then disregards. */
+  readonly likely?: Set<number>;
+  /** Whether to look for windows at the round lengths. That is too slow to do at every point of a search. */
   readonly isSampled?: boolean;
 }
 
-type Bisection = Generator<number, readonly number[], Course>;
+type Probing<Result> = Generator<number, Result, Course>;
 
 /**
- * Finds the ends of lifetimes that are stored in no recognisable form, as in `Date.now() - since > 60_000`. It yields times, receives the
- * course at each, and returns the first time after each change. Data that keeps changing, such as a measured duration, is disregarded.
+ * Finds the ends of lifetimes that are stored in no recognisable form, as in `Date.now() - since > 60_000`. It yields times, each only once,
+ * receives the course at each, and returns the first time after each change.
  */
-export function* changesOfCourse(span: Span): Bisection {
+export function* changesOfCourse(
+  span: Span,
+  onLimit: (limit: AsyncLimit) => void,
+): Probing<readonly number[]> {
   if (span.last <= span.now) return [];
-  const changes = yield* bisect(span, inDetail);
-  if (changes.length <= MAX_CHANGES) return changes;
-  return (yield* bisect(span, byCalls)).slice(0, MAX_CHANGES);
+  const bisection = new Bisection(span, onLimit);
+  const ofCourse = yield* bisection.changesIn(({ calls, data }) => [calls, data]);
+  const ofEnding = yield* bisection.changesIn(({ ending }) => ['', ending]);
+  return [...new Set([...ofCourse, ...ofEnding])];
 }
 
-function* bisect(span: Span, keyOf: (course: Course) => string): Bisection {
-  const { now, last, grain = 1, likely = [] } = span;
-  const changes: number[] = [];
-  const final = keyOf(yield last);
-  for (let low = now; low < last && changes.length <= MAX_CHANGES; ) {
-    const course = keyOf(yield low);
-    const isSame = (other: Course) => keyOf(other) === course;
-    let high = course === final ? yield* windowIn(span, low, isSame) : last;
-    if (high === Infinity) break;
-    const guesses = [...likely.flatMap((time) => [time - grain, time]), low + grain];
+class Bisection {
+  readonly #span: Span;
+  readonly #onLimit: (limit: AsyncLimit) => void;
+  readonly #courses = new Map<number, Course>();
+  readonly #likely: Set<number>;
+  /** The times at which each comparison looks for a difference. */
+  readonly #samples: Set<number>;
+
+  constructor(span: Span, onLimit: (limit: AsyncLimit) => void) {
+    const { now, last, isSampled, likely = new Set() } = span;
+    const rounds = isSampled ? ROUND_LENGTHS.map((length) => now + length) : [];
+    this.#span = span;
+    this.#onLimit = onLimit;
+    this.#likely = likely;
+    this.#samples = new Set([...rounds.filter((time) => time < last), last]);
+  }
+
+  /** The changes in one part of the course. A value that keeps changing, such as a measured duration, is disregarded, but not its neighbours. */
+  *changesIn(
+    partOf: (course: Course) => readonly [calls: string, data: readonly string[]],
+  ): Probing<readonly number[]> {
+    const { max } = LIMITS.changes;
+    const ignored = new Set<string>();
+    for (;;) {
+      const changes = yield* this.#bisect((course) => {
+        const [calls, data] = partOf(course);
+        return calls + textWithout(ignored, data);
+      });
+      if (changes.length <= max) return changes;
+      this.#onLimit(LIMITS.changes);
+      const samples: (readonly string[])[] = [];
+      for (const time of [this.#span.now, ...changes])
+        samples.push(partOf(yield* this.#courseAt(time))[1]);
+      const restless = restlessPlaces(samples).filter((place) => !ignored.has(place));
+      for (const place of restless) ignored.add(place);
+      if (restless.length > 0) continue;
+      const ofCalls = yield* this.#bisect((course) => partOf(course)[0]);
+      return [...changes.slice(0, max), ...ofCalls.slice(0, max)];
+    }
+  }
+
+  /** It ends with the first change beyond the limit. */
+  *#bisect(keyOf: (course: Course) => string): Probing<readonly number[]> {
+    const changes: number[] = [];
+    let low = this.#span.now;
+    let key = keyOf(yield* this.#courseAt(low));
+    for (const high of [...this.#samples].sort((a, b) => a - b)) {
+      const final = keyOf(yield* this.#courseAt(high));
+      while (key !== final) {
+        low = yield* this.#changeBetween(low, high, (course) => keyOf(course) === key);
+        this.#likely.add(low);
+        this.#samples.add(low);
+        if (changes.push(low) > LIMITS.changes.max) return changes;
+        key = keyOf(yield* this.#courseAt(low));
+      }
+      low = high;
+    }
+    return changes;
+  }
+
+  *#changeBetween(from: number, to: number, isSame: (course: Course) => boolean): Probing<number> {
+    const { grain = 1 } = this.#span;
+    const likely = [...this.#likely].flatMap((time) => [time - grain, time]).sort((a, b) => a - b);
+    let [low, high] = [from, to];
     while (high - low > grain) {
-      const middle = low + Math.ceil((high - low) / 2 / grain) * grain;
-      const time = guesses.find((guess) => guess > low && guess < high) ?? middle;
-      if (isSame(yield time)) low = time;
+      const guesses = likely.filter((guess) => guess > low && guess < high);
+      // A value that keeps changing does so at once.
+      const step = low === from && high === to ? 1 : Math.ceil((high - low) / 2 / grain);
+      const time = guesses[guesses.length >> 1] ?? low + step * grain;
+      if (isSame(yield* this.#courseAt(time))) low = time;
       else high = time;
     }
-    changes.push(high);
-    low = high;
+    return high;
   }
-  return changes;
+
+  *#courseAt(time: number): Probing<Course> {
+    const course = this.#courses.get(time) ?? (yield time);
+    this.#courses.set(time, course);
+    return course;
+  }
 }
 
-/** A time with another course, although both ends of a whole span agree; Infinity if none is found. */
-function* windowIn(
-  { now, last, isSampled }: Span,
-  low: number,
-  isSame: (course: Course) => boolean,
-): Generator<number, number, Course> {
-  for (const length of isSampled && low === now ? ROUND_LENGTHS : [])
-    if (now + length < last && !isSame(yield now + length)) return now + length;
-  return Infinity;
+/** The places whose values differ between most neighbours in a series of samples. */
+function restlessPlaces(samples: readonly (readonly string[])[]): readonly string[] {
+  const series = samples.map(valuesIn);
+  const places = new Set(series.flatMap((values) => [...values.keys()]));
+  const changesAt = (place: string) =>
+    series.slice(1).filter((values, index) => values.get(place) !== series[index]?.get(place));
+  return [...places].filter((place) => changesAt(place).length >= series.length / 2);
 }

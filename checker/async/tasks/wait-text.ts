@@ -5,12 +5,14 @@ import { pluralise } from '../../output/text/numbers.ts';
 import { HOUR, passingText } from './time.ts';
 import type { LateStart, Lull, PossibleWait } from './waits.ts';
 
+export const dateText = (date: number): string =>
+  `${new Date(date).toUTCString().slice(0, 22)} UTC`;
+
 /** @param hasBegun whether an earlier step says that one of them begins, although it has done nothing yet */
 export function lateText(wait: PossibleWait<LateStart>, lull: Lull, hasBegun = false): string {
   const [names, verb] = [joinNames(lull.absent), lull.absent.length > 1 ? 'begin' : 'begins'];
   const event = hasBegun ? `the first step of ${names}` : `${names} ${verb}`;
-  const date = new Date(lull.origin + wait.time).toUTCString();
-  const suffix = wait.kind === 'date' ? `, on ${date.slice(0, 22)} UTC` : '';
+  const suffix = wait.kind === 'date' ? `, on ${dateText(lull.origin + wait.time)}` : '';
   return `${passingText(wait.time - lull.now)} before ${event}${suffix}`;
 }
 

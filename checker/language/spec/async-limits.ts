@@ -69,6 +69,29 @@ export const LIMITS = {
     { max: 100 },
     ({ max }) => `Beside a real server, a wait outlasts at most ${max} timers of packages.`,
   ),
+  changes: limit(
+    'changes of behaviour',
+    { max: 4 },
+    ({ max }) =>
+      `Bisection finds at most ${max} changes in the course of a request and ${max} in its result, and disregards a value that changes more often.`,
+  ),
+  allChanges: limit(
+    'changes of behaviour',
+    { max: 8 },
+    ({ max }) =>
+      `With real servers or live fakes, bisection ends once it has found ${max} changes for late starts and ${max} for slow calls.`,
+  ),
+  sleeps: limit(
+    'changes of behaviour',
+    { max: 5 },
+    ({ max }) => `With snapshots, the survey follows a request through at most ${max} sleeps.`,
+  ),
+  dates: limit(
+    'dates',
+    { max: 7 },
+    ({ max }) =>
+      `At most ${max} dates with different behaviours are tried, and a value that takes more forms is disregarded.`,
+  ),
   pause: limit('pauses', { max: HOUR }, ({ max }) => `A pause lasts at most ${span(max)}.`),
   shortTimers: limit(
     'races of short timers',
@@ -117,6 +140,30 @@ export const LIMITS = {
     10 * MINUTE,
     24 * HOUR,
     2000,
+  ),
+  datesOnNetwork: limit(
+    'dates',
+    { least: 14, steps: 10_000 },
+    ({ least, steps }) =>
+      `On a network, the sample of dates ends after ${count(steps)} steps and messages, but not before the first ${least} dates, which include every weekday.`,
+  ),
+  surveyedRequest: limit(
+    'changes of behaviour',
+    { steps: 200 },
+    ({ steps }) =>
+      `On a network, bisection waits for the timers of a request for at most ${steps} steps.`,
+  ),
+  lateRequest: limit(
+    'late requests',
+    { steps: 50_000 },
+    ({ steps }) =>
+      `On a network, a request waits for a change or a date for at most ${count(steps)} steps. To test a longer lifetime, shorten it or lengthen the heartbeats.`,
+  ),
+  repeatedLateRequest: limit(
+    'late requests',
+    { steps: 1000 },
+    ({ steps }) =>
+      `On a network, a wait of more than ${count(steps)} steps is tried after only one of the schedules that reach the same time with the same requests left.`,
   ),
   settle: limit(
     'timers',

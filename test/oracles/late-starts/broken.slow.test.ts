@@ -19,7 +19,7 @@ test.each<[keyof typeof BROKEN, number]>([
   ['poolOfOne', 67],
   ['lifetimeInMemory', 16],
   ['countedFromResponse', 19],
-  ['betweenHiddenLifetimes', 37],
+  ['betweenHiddenLifetimes', 47],
   ['betweenStoredExpiries', 21],
   ['sunday', 41],
 ])('%s is violated after %i states', async (name, count) => {

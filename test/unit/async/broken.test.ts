@@ -73,7 +73,7 @@ describe('waits', () => {
   test.each<Row>([
     [
       'a call ends between the second and the third of three thresholds',
-      [20, 4],
+      [20, 86],
       { staged },
       { lateStart: 0 },
     ],

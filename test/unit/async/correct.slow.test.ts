@@ -49,10 +49,10 @@ test.each<[string, readonly number[], Tasks, Settings]>([
   ['no call outlasts an hour', [8, 3], timingOut(3_600_001), {}],
   ['no call outlasts longestCall', [8, 3], timingOut(5000), { longestCall: 4999 }],
   ['two timeouts in a row need two slow calls', [25, 19], timingOut(5000, 2), { lateStart: 0 }],
-  ['every timer fires on time and in order', [125, 299], { onTime, work }, { lateStart: 0 }],
+  ['every timer fires on time and in order', [125, 306], { onTime, work }, { lateStart: 0 }],
   [
     'with lateStart 0, a slow call makes no request late',
-    [328, 296],
+    [328, 314],
     { promptServer },
     { lateStart: 0 },
   ],
@@ -63,7 +63,7 @@ test.each<[string, readonly number[], Tasks, Settings]>([
     { ...FAST, lateStart: 0 },
   ],
   ['one late start passes no sixth timer', [46, 17], ticking(6), { ...FAST, preemptions: 9 }],
-  ['a late start stalls no call, and delays no timer', [42, 81], { timed, work }, FAST],
+  ['a late start stalls no call, and delays no timer', [42, 263], { timed, work }, FAST],
 ])('%s', async (_, counts, tasks, set) => {
   const countWith = (isLive: boolean) => countOfPass(specOfTasks(isLive, tasks), set);
   expect([await countWith(false), await countWith(true)]).toEqual(counts);

@@ -48,7 +48,7 @@ const outlastsTimeout: Task = async ({ store }) => {
 };
 
 test.each<Row>([
-  ['a late start passes a day of quiet rounds', [61, 12], sweeping(DAY), FAST, isChargedTwice],
+  ['a late start passes a day of quiet rounds', [61, 116], sweeping(DAY), FAST, isChargedTwice],
   ['a slow call passes quiet rounds', [53, 5], { outlastsTimeout }, { lateStart: 0 }],
   [
     'an interval makes its first call in a late round',

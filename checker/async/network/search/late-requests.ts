@@ -1,19 +1,28 @@
 /**
  * Lets the next request wait for one of the moments in `tasks/moments.ts`. The listed step waits for the limit, and the request may also
- * begin at any timer on the way. Its variants wait for a time that `reexecution/search/request-moments.ts` has found.
+ * begin at any timer on the way. Its variants wait for a time that `reexecution/search/wait-survey.ts` has found.
  */
 
 import { START } from '../../../language/sources/sources.ts';
 import { LIMITS } from '../../../language/spec/async-limits.ts';
-import { MAX_WAITING_STEPS, WAIT_FOR_LIMIT } from '../../reexecution/network-hooks.ts';
-import { type Course, endOfMonthAfter } from '../../tasks/moments.ts';
+import { type NetworkHooks, WAIT_FOR_LIMIT } from '../../reexecution/network-hooks.ts';
+import { endOfMonthAfter } from '../../tasks/moments.ts';
 import { HOUR } from '../../tasks/time.ts';
+import { dateText } from '../../tasks/wait-text.ts';
 import type { Context } from './context.ts';
 import type { Step } from './step.ts';
 import { QUIET } from './waits.ts';
 
 /** A `probe` skips most of its time, so its timers are late. That cannot happen, but is cheap beside heartbeats. */
-type LateKind = 'limit' | 'at' | 'probe';
+type LateKind = 'limit' | 'at' | 'on' | 'probe';
+
+function waitNamed(key: string): { kind?: LateKind | undefined; time: number } {
+  const [, word, time] = /^wait:(\w+)-([\d.]+)$/.exec(key) ?? [];
+  return {
+    kind: (['at', 'on', 'probe'] as const).find((kind) => kind === word),
+    time: Number(time),
+  };
+}
 
 export class LateRequests {
   readonly #context: Context;
@@ -39,7 +48,7 @@ export class LateRequests {
     if (this.#wait === undefined) return undefined;
     const { lull } = this.#context;
     // The search has estimated the steps of a variant, and that may have been too low.
-    const allowed = this.isUndisturbed ? 2 * MAX_WAITING_STEPS : LIMITS.delay.steps;
+    const allowed = this.isUndisturbed ? 2 * LIMITS.lateRequest.steps : LIMITS.delay.steps;
     return Math.min(this.#wait.time, lull.steps < allowed ? Infinity : lull.since + QUIET);
   }
 
@@ -47,21 +56,23 @@ export class LateRequests {
     return this.#probeLine !== undefined;
   }
 
-  /** What the request of a probe has caused. */
-  get course(): Course {
+  get traffic(): NetworkHooks['traffic'] {
     const { lines, entries } = this.#context.journal;
-    const first = this.#probeLine ?? lines.length;
+    const first = this.#probeLine ?? 0;
     const caused = lines.slice(first);
     const sent = caused.flatMap((_, index) => entries.get(first + index)?.sent ?? []);
     return {
       calls: String([caused.length, sent.map(({ kind, from, to }) => [kind, from, to])]),
-      data: String([...caused, ...sent].map(({ text }) => text)),
+      data: [...caused, ...sent].map(({ text }) => text),
     };
   }
 
   /** Call it when a request begins. */
   noteRequest(): void {
-    if (this.#wait?.kind === 'probe') this.#probeLine = this.#context.journal.length;
+    const { journal, network } = this.#context;
+    if (this.#wait?.kind === 'probe') this.#probeLine = journal.length;
+    if (this.#wait?.kind === 'on')
+      journal.notes.push(`The late request begins on ${dateText(START + network.time)}.`);
     this.#wait = undefined;
   }
 
@@ -76,10 +87,30 @@ export class LateRequests {
     const variantNamed = (key: string) => {
       // Saved schedules may have this name for a wait of an hour.
       if (key === 'wait:long') return this.#waitFor('limit', now + HOUR);
-      const [, kind, time] = /^wait:(at|probe)-([\d.]+)$/.exec(key) ?? [];
-      return kind === 'at' || kind === 'probe' ? this.#waitFor(kind, Number(time)) : undefined;
+      const { kind, time } = waitNamed(key);
+      return kind && this.#waitFor(kind, time);
     };
     return [{ tag: WAIT_FOR_LIMIT, site, variantNamed, take: this.#waitFor('limit', last) }];
+  }
+
+  /** Gives the first step variants in which the nodes start at another date. No heartbeat has begun then, so any date is in reach. */
+  withDates(first: Step): Step {
+    const { clock, lull, journal } = this.#context;
+    const level = { deviations: 1, waits: 'short' } as const;
+    const site = { actors: [], now: 0, last: endOfMonthAfter(0, START), key: '', level };
+    const variantNamed = (key: string) => {
+      const { kind, time } = waitNamed(key);
+      if (kind !== 'on') return undefined;
+      return () => {
+        journal.notes.push(`The nodes start on ${dateText(START + time)}.`);
+        clock.advanceTo(time);
+        lull.restart();
+        this.#context.hasOtherDate = true;
+        return first.take();
+      };
+    };
+    // The timer of a fake would be overdue.
+    return clock.next ? first : { ...first, site, variantNamed };
   }
 
   #waitFor(kind: LateKind, time: number): () => void {

@@ -46,7 +46,7 @@ export function storyOf(journal: Journal, { tasks }: Execution, first: StateJson
     path: { initial, steps: steps.map(({ transition, state }) => ({ transition, state })) },
     messages: steps.map(({ transition: _, state: __, ...messages }) => messages),
     pending: heartbeats > 0 ? [{ task: '', text: omitted }] : [],
-    notes: [...new Set(causes)],
+    notes: [...journal.notes, ...new Set(causes)],
     remedy,
   };
 }

@@ -6,6 +6,7 @@ import type { SourceLocation } from '../../../language/findings/source-location.
 import { callerLocation } from '../../../language/findings/stack.ts';
 import { RandomChoices } from '../../../language/sources/random-choices.ts';
 import { canonicalKey } from '../../../language/values/canonical-key.ts';
+import { checkDeadline } from '../../../search/limits/deadline.ts';
 import { RecentCache } from '../../modules/recent-cache.ts';
 import { rejectOutsidePromises, withWaitLocation } from '../../runtime/outside-promises.ts';
 import { UnlocatedOperation } from '../../runtime/runtime.ts';
@@ -96,6 +97,8 @@ export class Replayer {
   }
 
   #compute(log: EventLog): ProcessSnapshot {
+    // One step may need hundreds of replays, if it bisects the course of a task.
+    checkDeadline();
     const replay = () => replayProcess(this.#program, log);
     let snapshot: ProcessSnapshot;
     try {

@@ -27,7 +27,7 @@ test.each([
     /cache is cut off: it cannot reach relay, but app still reaches both sides.*heals: after [^\n]*\n[^\n]*cache +receives 0x01 from relay/s,
   ],
   ['a timer of a paused server', 11, () => checkPausedRegistry(1), /registry +is paused/],
-  ['a request between two lifetimes', 16, () => check(tokens(15, 30)), /after a pause of 15 min/],
+  ['a request between two lifetimes', 136, () => check(tokens(15, 30)), /after a pause of 15 min/],
 ])('%s is violated after %i executions', async (_, states, checkProgram, steps) => {
   const checked = await checkProgram();
   expect(checked).toMatchObject({ verdict: 'VIOLATED', states });

@@ -1,5 +1,6 @@
 import { expect, test } from 'vitest';
 import { check } from '../../../../checker/commands/library/check.ts';
+import { LIMITS } from '../../../../checker/language/spec/async-limits.ts';
 import { tokens } from './tokens.ts';
 
 test.each([
@@ -20,5 +21,5 @@ test('a token that is renewed in time holds', async () => {
 test('a pass says that heartbeats have put a lifetime out of reach', async () => {
   const { verdict, reexecution } = await check(tokens(20_000, 30_000, 15_000));
   expect(verdict).toBe('HOLDS');
-  expect(reexecution?.caveats.join()).toContain('it was not tried that late');
+  expect(reexecution?.caveats.join()).toContain(LIMITS.lateRequest.caveat);
 });

@@ -57,7 +57,7 @@ test('a reading of the clock by a getter is not one in the response before it', 
       invariant('no vote is invented', ({ votes }) => votes.count <= 2),
     ],
   });
-  expect(await countUntilViolation(subject)).toBe(180);
+  expect(await countUntilViolation(subject)).toBe(691);
 });
 
 test('a late start ends at a date that the code compares with only after another reading', async () => {
@@ -73,7 +73,7 @@ test('a late start ends at a date that the code compares with only after another
     if (Date.now() >= from + 600_000) return 'missed';
     return store.set('bug', (await store.size()) > orders);
   };
-  expect(await countUntilViolation(specOfTasks(true, { order, close }))).toBe(178);
+  expect(await countUntilViolation(specOfTasks(true, { order, close }))).toBe(494);
 });
 
 test('a bug needs a late start, a slow call and a preemption', async () => {
