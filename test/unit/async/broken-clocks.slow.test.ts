@@ -92,7 +92,7 @@ const areSimultaneous = (log: readonly unknown[]) => new Set(log).size < log.len
 const leadInTime: Task = async ({ store }) => {
   const deadline = Date.now() + 30_000;
   if ((await store.tryLease(10_000)) && !(await store.has('x')))
-    await store.add('x').then(() => Date.now() < deadline && store.add('in time'));
+    await store.add('x').then(() => (Date.now() < deadline ? store.add('in time') : undefined));
 };
 const areBothInTime = (log: readonly unknown[]) => log.filter((one) => one !== 'x').length > 1;
 

@@ -38,7 +38,7 @@ describe('faults', () => {
   const add: Task = ({ store }) => store.add('x');
 
   const retry: Task = ({ store }) =>
-    store.add('x').catch((error) => error.code === 'ECONNRESET' && store.add('x'));
+    store.add('x').catch((error) => (error.code === 'ECONNRESET' ? store.add('x') : undefined));
 
   const carryOn: Task = async ({ store }) => {
     for (const entry of 'abc') await store.add(entry).catch(() => {});
