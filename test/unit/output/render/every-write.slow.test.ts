@@ -141,6 +141,6 @@ test.each([
       compared += fields.length;
     }
   });
-  fc.assert(property, { numRuns: runs(40), endOnFailure: true });
+  fc.assert(property, { numRuns: runs(80), endOnFailure: true });
   expect(compared).toBeGreaterThan(50);
 });
