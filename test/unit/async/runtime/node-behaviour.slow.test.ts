@@ -51,6 +51,14 @@ const TASKS: Readonly<Record<string, readonly [Task, ...logs: string[]]>> = {
     },
     'fired fired',
   ],
+  'refresh() puts a timer behind the others with its delay': [
+    async (log) => {
+      const [first] = ['refreshed', 'other'].map((name) => setTimeout(log, 20, name));
+      await sleep(5);
+      first?.refresh();
+    },
+    'other refreshed',
+  ],
   'a timer can be cleared by its number, which is never 0': [
     (log) => {
       setTimeout(log, 10, 'kept');

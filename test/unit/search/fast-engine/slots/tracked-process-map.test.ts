@@ -135,7 +135,10 @@ const CALLS: Readonly<Record<string, readonly ((votes: Votes) => unknown)[]>> = 
   keys: [(votes) => [...votes.keys()]],
   last: [(votes) => votes.last()],
   lastKeyOf: [(votes) => votes.lastKeyOf(2)],
-  map: [(votes) => votes.map((vote) => vote * 2)],
+  map: [
+    (votes) => votes.map((vote) => vote * 2),
+    (votes) => votes.map((vote) => (vote === 2 ? 3 : vote)),
+  ],
   mapEntries: [(votes) => votes.mapEntries(([voter, vote]) => [vote, voter])],
   mapKeys: [(votes) => votes.mapKeys(String)],
   max: [(votes) => votes.max()],
