@@ -90,6 +90,13 @@ test('different bytes are different strings, and text stays as it is', async () 
   expect(Object.keys(cache)).toEqual(expect.arrayContaining(['é', '😀', '\ufffd81', 'é\ufffd81']));
 });
 
+test('a key has its own lifetime again after a check', async () => {
+  command('EXPIRE seed 600');
+  await view();
+  expect(Number(command('TTL seed'))).toBeGreaterThan(0);
+  expect(Number(command('TTL seed'))).toBeLessThanOrEqual(600);
+});
+
 test('keys that the server cannot restore stay in a file', async () => {
   const before = digest();
   onTestFinished(() => void command('CONFIG SET maxmemory 0'));

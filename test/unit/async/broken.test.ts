@@ -3,8 +3,10 @@
  * the states with snapshots, and the executions with live fakes.
  */
 
-import { describe, test } from 'vitest';
-import { isRare, RARE, sleep, type Task, ticking, timingOut } from './programs.ts';
+import { describe, expect, test } from 'vitest';
+import { invariant } from '../../../checker/index.ts';
+import { countUntilViolation } from './counts.ts';
+import { isRare, RARE, sleep, specOfTasks, type Task, ticking, timingOut } from './programs.ts';
 import { expectCounts, PUNCTUAL, RESTART, type Row } from './rows.ts';
 
 const hasTwo = (log: readonly unknown[]) => log.length > 1;
@@ -58,6 +60,19 @@ describe('faults', () => {
     ['two such requests change their order', [64, 85], { carryOn }, { loss: 2 }, reads('cba')],
     ['a pause outlasts a sleep', [35, 25], { ann: addIfAbsent, bob: sleeper }, PAUSE, hasTwo],
   ])('%s', expectCounts);
+
+  test.each([false, true])(
+    'a request that has timed out outlives a crash (live: %s)',
+    async (isLive) => {
+      const ann: Task = ({ store }) => store.add('a').catch(() => store.add('b'));
+      const isLate = invariant('it is in time', (state) => {
+        const { ann, store } = Object(state);
+        return ann.at !== 'down' || !reads('ba')(store.log);
+      });
+      const subject = specOfTasks(isLive, { ann }, { properties: [isLate] });
+      expect(await countUntilViolation(subject, { loss: 1, crash: 1 })).toBeTypeOf('number');
+    },
+  );
 });
 
 describe('waits', () => {

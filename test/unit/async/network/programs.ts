@@ -166,7 +166,7 @@ export const silentListener: Program = (isFixed) => {
 
 export interface Bug {
   readonly program: Program;
-  readonly faults?: { readonly disconnect: number };
+  readonly faults?: { readonly disconnect?: number; readonly crash?: number };
   /** The outcomes of the program without and with its bug. */
   readonly right: string;
   readonly wrong: string;

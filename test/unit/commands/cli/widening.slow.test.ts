@@ -257,6 +257,20 @@ test('--keep resumes where the last run ended, and starts from scratch when the 
   });
 });
 
+test('what --keep has saved for one property says nothing about another', async () => {
+  const [subject, outside] = [withoutVariants(stairsSpec(4)), { files: new Map<string, string>() }];
+  expect(
+    (
+      await run(
+        ['check', 'stairs', '--for=60s', '--keep=night.json', '--property=nobody sits'],
+        [subject],
+        outside,
+      )
+    ).code,
+  ).toBe(0);
+  expect((await widened(subject, '--keep night.json', outside)).code).toBe(1);
+});
+
 test('a run that is interrupted and continued with --keep ends at the same frontier', async () => {
   const frontier = ({ out }: { readonly out: string }) => JSON.parse(out).beyond.scopes;
   const files = new Map<string, string>();
