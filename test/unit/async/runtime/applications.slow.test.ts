@@ -1,5 +1,5 @@
 import { createHash, createHmac } from 'node:crypto';
-import { mkdirSync, writeFileSync } from 'node:fs';
+import { mkdirSync, mkdtempSync, writeFileSync } from 'node:fs';
 import { IncomingMessage, ServerResponse } from 'node:http';
 import { Socket } from 'node:net';
 import { dirname, join } from 'node:path';
@@ -9,6 +9,8 @@ import { check } from '../../../../checker/commands/library/check.ts';
 import { freshModules, inEveryOrder, reachable, spec } from '../../../../checker/index.ts';
 import { folder } from '../../commands/cli/started.ts';
 import { endsOf } from '../results.ts';
+
+const project = mkdtempSync(join(folder, 'project-'));
 
 const FILES = {
   'tsconfig.json': '{ "compilerOptions": { "paths": { "@/*": ["./*"] } } }',
@@ -29,12 +31,12 @@ const FILES = {
   'awaits.ts': '\nawait 1;\nexport {};',
 };
 for (const [path, text] of Object.entries(FILES)) {
-  mkdirSync(dirname(join(folder, path)), { recursive: true });
-  writeFileSync(join(folder, path), text);
+  mkdirSync(dirname(join(project, path)), { recursive: true });
+  writeFileSync(join(project, path), text);
 }
 
 const load = (name: keyof typeof FILES, instead = {}) =>
-  freshModules<{ run(): unknown }>(pathToFileURL(join(folder, name)), instead);
+  freshModules<{ run(): unknown }>(pathToFileURL(join(project, name)), instead);
 
 const resultOf = async (run: () => Promise<unknown>) => (await endsOf(run)).ends.join();
 
