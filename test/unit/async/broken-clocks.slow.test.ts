@@ -105,6 +105,12 @@ test.each([
   expect(await countUntilViolation(subject, PAUSE)).toBe(states);
 });
 
+test('with live fakes too, a pause comes between an effect and its response', async () => {
+  const properties = [storeNever(({ log }) => areSimultaneous(log))];
+  const subject = specOfTasks(true, { ann: lead, bob: lead }, { properties });
+  expect(await countUntilViolation(subject, PAUSE)).toBe(23);
+});
+
 test('two responses of a FakeRedis arrive in one tick', async () => {
   const model = inEveryOrder({
     name: 'tick',

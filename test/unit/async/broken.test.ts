@@ -58,7 +58,7 @@ describe('faults', () => {
     ['a request that has timed out arrives last', [24, 13], { carryOn }, { loss: 1 }, reads('bca')],
     ['two such requests keep their order', [64, 84], { carryOn }, { loss: 2 }, reads('cab')],
     ['two such requests change their order', [64, 85], { carryOn }, { loss: 2 }, reads('cba')],
-    ['a pause outlasts a sleep', [35, 25], { ann: addIfAbsent, bob: sleeper }, PAUSE, hasTwo],
+    ['a pause outlasts a sleep', [35, 31], { ann: addIfAbsent, bob: sleeper }, PAUSE, hasTwo],
   ])('%s', expectCounts);
 
   test.each([false, true])(
