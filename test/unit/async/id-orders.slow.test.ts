@@ -5,8 +5,8 @@ import { describe, expect, test } from 'vitest';
 import { check } from '../../../checker/commands/library/check.ts';
 import { inEveryOrder, invariant, type Spec, serializable, spec } from '../../../checker/index.ts';
 import { run } from '../commands/cli/fake-io.ts';
-import { countOfPass, countUntilViolation } from './counts.ts';
-import { sleep, specOfTasks, storeNever, type Task, type Tasks } from './programs.ts';
+import { countOfPass } from './counts.ts';
+import { specOfTasks, storeNever, type Task, type Tasks } from './programs.ts';
 import { comparable, searchWith } from './reexecution/parallel/in-process.ts';
 import { PUNCTUAL, RESTART } from './rows.ts';
 
@@ -32,14 +32,20 @@ const fromPool: Task = (world) => {
 
 const afterAnn: Task = async (world) => (await world.store.size()) === 1 && addId(world);
 
-/** One spec for each order of the first two ids, so that one of them needs the complemented bytes. */
-const inEachOrder = (specOf: (isWrong: (ids: readonly unknown[]) => boolean) => Spec) =>
-  [true, false].map((isRising) =>
-    specOf(([first, second]) => second !== undefined && `${first}` < `${second}` === isRising),
-  );
+type IdsTest = (ids: readonly unknown[]) => boolean;
 
-async function expectViolations(specs: readonly Spec[], set = {}): Promise<void> {
-  for (const subject of specs) expect(await countUntilViolation(subject, set)).toBeTypeOf('number');
+/** Complements the first hexadecimal digits of an id. */
+const complementOf = (start: string) =>
+  start.replaceAll(/./g, (digit) => (15 - Number.parseInt(digit, 16)).toString(16));
+
+/** Expects that the search sees two ids, and the complements of both. @param specOf makes a spec that passes its ids to a test */
+async function expectBothOrders(specOf: (isWrong: IdsTest) => Spec, set = {}): Promise<void> {
+  const pairs = new Set<string>();
+  const note: IdsTest = (ids) =>
+    ids.length > 1 && !pairs.add(`${ids[0]}`.slice(0, 8) + `${ids[1]}`.slice(0, 8));
+  expect(await countOfPass(specOf(note), set)).toBeTypeOf('number');
+  expect(pairs.size).toBeGreaterThan(1);
+  expect(new Set(Array.from(pairs, complementOf))).toEqual(pairs);
 }
 
 class Table {
@@ -61,10 +67,8 @@ describe.each([
   ['snapshotted', false],
   ['live', true],
 ])('with %s fakes', (_, isLive) => {
-  const specsOf = (tasks: Tasks) =>
-    inEachOrder((isWrong) =>
-      specOfTasks(isLive, tasks, { properties: [storeNever(({ log }) => isWrong(log))] }),
-    );
+  const specOf = (tasks: Tasks, isWrong: IdsTest) =>
+    specOfTasks(isLive, tasks, { properties: [storeNever(({ log }) => isWrong(log))] });
 
   test.each<[string, Tasks, object?]>([
     ['UUIDs', { ann: addTwo(randomUUID) }],
@@ -73,7 +77,9 @@ describe.each([
     ['the ids of two tasks', { ann: addId, bob: afterAnn }],
     ['ids that only a slow call leads to', { ann: afterTimeout }],
     ['the ids of two attempts', { ann: addId }, RESTART],
-  ])('%s have both orders', (_, tasks, set) => expectViolations(specsOf(tasks), set));
+  ])('%s have both orders', (_, tasks, set) =>
+    expectBothOrders((isWrong) => specOf(tasks, isWrong), set),
+  );
 
   test.each(['insert', 'insertAndSweep'] as const)("so have the ids of a fake's %s", (method) => {
     const ann = ({ table }: { table: Omit<Table, 'ids'> }) =>
@@ -82,14 +88,13 @@ describe.each([
     const model = isLive
       ? inEveryOrder({ ...definition, world: () => ({ table: new Table() }) })
       : inEveryOrder({ ...definition, world: { table: new Table() } });
-    const specs = inEachOrder((isWrong) =>
+    const specWith = (isWrong: IdsTest) =>
       // The two models have different types.
       spec(model as never, {
         about: 'two rows',
         properties: [invariant('in order', (state) => !isWrong(Object(state).table.ids))],
-      }),
-    );
-    return expectViolations(specs, PUNCTUAL);
+      });
+    return expectBothOrders(specWith, PUNCTUAL);
   });
 
   test('the second order is a preemption, and a pass says which were tried', async () => {
@@ -110,7 +115,11 @@ describe.each([
 
   test('a saved trace replays with its order', async () => {
     const texts: string[] = [];
-    for (const subject of specsOf({ ann: addTwo(randomUUID) })) {
+    for (const isRising of [true, false]) {
+      const subject = specOf(
+        { ann: addTwo(randomUUID) },
+        ([first, second]) => second !== undefined && `${first}` < `${second}` === isRising,
+      );
       const { out, files } = await run(['check', 'store'], [subject]);
       const trace = [...files.keys()].find((name) => name.endsWith('.json')) ?? '';
       expect((await run(['replay', trace], [subject], { files })).out).toContain('confirmed');
@@ -127,19 +136,24 @@ describe('in re-executed code', () => {
       world: () => ({ table: new Table([randomUUID(), randomUUID()]) }),
       tasks: { ann: ({ table }) => table.insert() },
     });
-    const specs = inEachOrder((isWrong) =>
+    const specWith = (isWrong: IdsTest) =>
       spec(model, {
         about: 'two old rows',
         properties: [
           invariant('in order', ({ ann, table }) => ann.at !== 'done' || !isWrong(table.ids)),
         ],
-      }),
-    );
-    return expectViolations(specs);
+      });
+    return expectBothOrders(specWith);
   });
 
   test('a parallel search tries the same executions', async () => {
-    const subject = specOfTasks(true, { ann: afterTimeout, bob: () => sleep(50) });
+    const ann: Task = async ({ store }) => {
+      for (const entry of [1, 2, 3, 4]) await store.add(entry);
+    };
+    const bob: Task = async ({ store }) => {
+      if ((await store.size()) === 2) for (const _ of [1, 2]) randomUUID();
+    };
+    const subject = specOfTasks(true, { ann, bob });
     const alone = comparable(await searchWith(0, subject));
     expect(alone.reexecution.caveats).toContainEqual(expect.stringContaining('Two orders'));
     expect(comparable(await searchWith(2, subject))).toEqual(alone);
