@@ -6,12 +6,16 @@ import { START } from '../runtime/virtual-host.ts';
 import { byAge } from '../servers/contract.ts';
 import { storedTimesIn } from '../tasks/moments.ts';
 import { shortenStatement } from '../tasks/step-text.ts';
+import { MAX_PASSED, type PassedLull } from '../tasks/waits.ts';
+import type { EnabledStep } from './enabled-step.ts';
 import { serialiseLiveValue } from './serialise.ts';
 import type { StepContext } from './step-context.ts';
 import type { TimerSteps } from './timer-steps.ts';
 
 export interface TimedContext extends StepContext {
   readonly timerSteps: TimerSteps;
+  takeForced(step: EnabledStep): Promise<void>;
+  runUntilLull(): Promise<boolean>;
 }
 
 /** A call that a fake or a server could serve now, or whose response could arrive. */
@@ -41,6 +45,37 @@ export async function passTo(context: TimedContext, time: number): Promise<void>
     if (isLast || !environment.hasServers) return;
   }
   context.onLimit(LIMITS.packageTimers);
+}
+
+/**
+ * Passes the timers up to a time, while all that has begun takes its usual steps, and returns their number.
+ * @param onLull is called before the first timer, and whenever all has come to rest after one
+ */
+export async function passTimers(
+  context: TimedContext,
+  until: number,
+  onLull?: () => Promise<void>,
+): Promise<number> {
+  for (let count = 0; ; count++) {
+    await onLull?.();
+    const next = context.timerSteps.nextEvent;
+    if (next > until) await passTo(context, until);
+    if (next > until || next === Infinity || count === MAX_PASSED) return count;
+    const take = () => passTo(context, next);
+    await context.takeForced({ actor: undefined, kind: 'fault', label: '', take });
+    if (!(await context.runUntilLull())) return count + 1;
+  }
+}
+
+/** The present lull, and those after the timers that a late start could pass. */
+export async function lullsAhead(context: TimedContext): Promise<readonly PassedLull[]> {
+  const { environment, timerSteps } = context;
+  const lulls: PassedLull[] = [];
+  await passTimers(context, Infinity, async () => {
+    const expiries = await readExpiries(context);
+    lulls.push({ now: environment.time, next: timerSteps.nextEvent, expiries });
+  });
+  return lulls;
 }
 
 /** The wait of a probe, which spends no budget. */

@@ -12,28 +12,26 @@ import {
 } from './enabled-step.ts';
 import type { FakeSteps } from './fake-steps.ts';
 import type { HalfOpenSteps } from './half-open-steps.ts';
+import type { TimedContext } from './passing-time.ts';
 import { pauseSteps } from './pause-steps.ts';
 import type { QuietIntervals } from './quiet-intervals.ts';
 import type { RequestTracker } from './request-tracker.ts';
 import type { ServerSteps } from './server-steps.ts';
-import type { StepContext } from './step-context.ts';
 import type { StepOrder } from './step-order.ts';
 import type { Task } from './task.ts';
 import { taskSteps } from './task-steps.ts';
-import type { TimerSteps } from './timer-steps.ts';
 import type { WaitSteps } from './wait-steps.ts';
 
 /** How often an abandoned task that keeps retrying gets more errors or timers. */
 const UNWINDING_ROUNDS = 20;
 
 /** The parts of an `Execution` that list its steps. */
-interface Parts extends StepContext {
+interface Parts extends TimedContext {
   readonly requests: RequestTracker;
   readonly blocked: BlockedRequests;
   readonly halfOpen: HalfOpenSteps;
   readonly serverSteps: ServerSteps;
   readonly fakeSteps: FakeSteps;
-  readonly timerSteps: TimerSteps;
   readonly intervals: QuietIntervals;
   readonly waits: WaitSteps;
   readonly lastTask: Task | undefined;

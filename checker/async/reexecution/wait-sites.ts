@@ -14,6 +14,8 @@ export interface WaitSite {
   readonly last: number;
   /** The same for similar points of other executions. */
   readonly key: string;
+  /** Set if a late start could pass timers of the code from here. It is the same for points with the same timers. */
+  readonly passKey?: string | undefined;
   /** Whether no timer is pending, so that only a reading of the clock could notice the wait. */
   readonly needsReading?: boolean;
 }

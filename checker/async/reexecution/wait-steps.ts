@@ -6,12 +6,17 @@
  * step `LOOK` there, which changes nothing but adds the waits to the list.
  */
 
-import { LATE_START, SLOW_CALL, type TimingBudget } from '../../language/spec/timing-budgets.ts';
+import {
+  LATE_START,
+  SLOW_CALL,
+  TIMING_BUDGETS,
+  type TimingBudget,
+} from '../../language/spec/timing-budgets.ts';
 import { keyOfWait, type NamedWait, stopsAtIdleTimer } from '../../search/trace/wait-names.ts';
 import { CYCLE } from '../tasks/moments.ts';
 import type { TaskSettings } from '../tasks/settings.ts';
 import { HOUR } from '../tasks/time.ts';
-import { lateText, PAST_INTERVALS, slowText } from '../tasks/wait-text.ts';
+import { lateText, PAST_INTERVALS, passedText, slowText } from '../tasks/wait-text.ts';
 import {
   type Allowance,
   endOfLull,
@@ -42,6 +47,7 @@ import {
   type CallUnderWay,
   callsUnderWay,
   originOf,
+  passTimers,
   passTo,
   probeUntil,
   readExpiries,
@@ -99,7 +105,35 @@ export class WaitSteps {
     this.#lull = isCalm && !stopsClock ? this.#lullIn(ready) : undefined;
     this.#race = !isCalm && !stopsClock && mayBeSlow ? this.#raceIn() : undefined;
     const steps = this.#lull ? this.#lateStarts(this.#lull) : this.#slowCalls(this.#race);
-    return [...steps, ...this.#pastIntervals()];
+    return [...steps, ...this.#passes(), ...this.#pastIntervals()];
+  }
+
+  /** The late starts that pass more timers than a unit lasts for. The trace has one line for each. */
+  #passes(): readonly EnabledStep[] {
+    const [lull, context, { named } = {}] = [this.#lull, this.#context, this.#looked];
+    if (!lull || !this.#looked || !context.hasBudget(LATE_START)) return [];
+    const { mode, log } = context.environment;
+    const surveyed = mode.changes?.passes[this.#passKey(lull) ?? ''] ?? [];
+    const times = named?.kind === 'pass' && named.at !== undefined ? [named.at] : surveyed;
+    return times.map((at) =>
+      waitStep({ budget: LATE_START, kind: 'pass', at }, true, async () => {
+        this.#unit = undefined;
+        const [line, { length }] = [log.add(undefined, () => ''), log.lines];
+        const timers = await passTimers(context, at);
+        log.lines.length = length;
+        if (line) line.text = passedText(context.environment.time, lull, timers);
+        context.switchTo(undefined);
+      }),
+    );
+  }
+
+  #passKey({ now, absent }: Lull): string | undefined {
+    const { timerSteps, budgetLeft } = this.#context;
+    const timers = timerSteps.deadlines.flatMap(({ id, wait }) => (id === undefined ? [] : wait));
+    const isFirstWait = TIMING_BUDGETS.every(
+      (budget) => budgetLeft(budget) === this.#settings[budget],
+    );
+    return isFirstWait && timers.length > 0 ? String([now, absent, timers]) : undefined;
   }
 
   /** The waits that become possible if the intervals without a ref are quiet. */
@@ -242,6 +276,7 @@ export class WaitSteps {
   /** The moment that a name stands for, if a search might not try it. */
   #momentOf({ budget, kind, at }: NamedWait): Lifetimes {
     const { environment, timerSteps } = this.#context;
+    if (kind === 'pass') return {};
     if (at !== undefined) return kind === 'date' ? { phases: [at] } : { saved: [at] };
     const isOpenEnded = budget === LATE_START && this.#lull && timerSteps.nextDeadline === Infinity;
     return kind === 'timer' && isOpenEnded ? { saved: [environment.time + THIRTY_ONE_DAYS] } : {};
@@ -313,6 +348,7 @@ export class WaitSteps {
       now,
       last: endOfLull(this.#lull),
       key: String([now, absent]),
+      passKey: this.#passKey(this.#lull),
       needsReading: this.#lull.next === Infinity,
     };
   }

@@ -10,7 +10,14 @@
 import { type AsyncLimit, LIMITS } from '../../language/spec/async-limits.ts';
 import type { WaitKind } from '../../search/trace/wait-names.ts';
 import type { PendingTimer } from '../runtime/virtual-timers.ts';
-import { endOfMonthAfter, momentsIn, type Outlook, timeOfPhase, type WaitEnd } from './moments.ts';
+import {
+  endOfMonthAfter,
+  momentsIn,
+  type Outlook,
+  type Span,
+  timeOfPhase,
+  type WaitEnd,
+} from './moments.ts';
 import { LATENCY } from './time.ts';
 
 export interface PossibleWait<Unit> {
@@ -68,7 +75,7 @@ export const mayStartLate = (lull: Lull, { left, unit }: Allowance<LateStart>): 
   lull.next > lull.now && (left > 0 || continues(unit, lull));
 
 /** The last moment of a lull at which no timer is due. */
-export const endOfLull = ({ now, origin, next }: Lull): number =>
+export const endOfLull = ({ now, origin, next }: Omit<Lull, 'absent'>): number =>
   Math.min(next - 1, endOfMonthAfter(now, origin));
 
 /** The waits in a lull. A request that begins before an expiry or a timer may extend or restart it, so a wait can also end halfway there. */
@@ -104,6 +111,46 @@ export function lateStartsIn(
       return { kind, time, isCharged, unit: { absent, timers: isCharged ? 1 : unit.timers + 1 } };
     })
     .filter(({ isCharged }) => left > 0 || !isCharged);
+}
+
+/**
+ * After the timers of its unit, the first wait of an execution may pass many more. Those that have begun take their usual steps meanwhile,
+ * and the wait ends only where something has changed.
+ */
+export const MAX_PASSED = LIMITS.lateTimers.max + LIMITS.passedTimers.max;
+
+/** A lull on that way. The first of a list precedes all timers, and each other one follows the next timer. */
+export interface PassedLull extends Pick<Lull, 'now' | 'next'> {
+  readonly expiries: readonly number[];
+}
+
+/** The times that only such a wait reaches, if there are any. */
+export function farSpanOf(lulls: readonly PassedLull[], origin: number): Span | undefined {
+  const [first, final] = [lulls[LIMITS.lateTimers.max + 1], lulls.at(-1)];
+  return first && final && { now: first.now - 1, last: endOfLull({ ...final, origin }) };
+}
+
+/** The moments at which it can end. @param changes the result of bisecting the span */
+export function farMomentsIn(
+  lulls: readonly PassedLull[],
+  { now: start, last, grain = 1 }: Span,
+  changes: readonly number[],
+  onLimit: Allowance<never>['onLimit'],
+): readonly number[] {
+  const moments = lulls.flatMap(({ now, next, expiries }, index) => {
+    // A time that the last timer has just stored is no expiry.
+    const isAhead = (end: number) =>
+      end > now || (end === now && lulls[index - 1]?.expiries.includes(end));
+    const ends = expiries.filter((end) => isAhead(end) && end < next);
+    const afterEnds = ends.map((end) => Math.min(end + grain, next - 1));
+    return next === Infinity ? [now, ...afterEnds] : afterEnds;
+  });
+  const times = [...new Set([...changes, ...moments])].filter(
+    (time) => time > start && time <= last,
+  );
+  const { moments: max } = LIMITS.passedTimers;
+  if (times.length > max || lulls.at(-1)?.next !== Infinity) onLimit(LIMITS.passedTimers);
+  return times.slice(0, max).sort((a, b) => a - b);
 }
 
 /** Whether a timer may turn out to be a quiet interval. */

@@ -40,7 +40,14 @@ export const LIMITS = {
   lateTimers: limit(
     'late starts',
     { max: 5 },
-    ({ max }) => `A late start waits for at most ${max} timers.`,
+    ({ max }) =>
+      `A late start can end at each of its first ${max} timers, and after those only at an expiry, a change or the last timer.`,
+  ),
+  passedTimers: limit(
+    'late starts',
+    { max: 200, moments: 8 },
+    ({ max, moments }) =>
+      `The first wait of an execution passes at most ${max} further timers, and ends at up to ${moments} moments among them.`,
   ),
   lateStart: limit(
     'late starts',

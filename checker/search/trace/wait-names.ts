@@ -10,14 +10,14 @@ import {
   type TimingBudget,
 } from '../../language/spec/timing-budgets.ts';
 
-/** The moments at which a wait can end. `almost` is the millisecond before a timer. */
-const KINDS = ['timer', 'almost', 'halfway', 'expiry', 'change', 'date', 'limit'] as const;
+/** The moments at which a wait can end. `almost` is the millisecond before a timer, and a `pass` ends after many timers. */
+const KINDS = ['timer', 'almost', 'halfway', 'expiry', 'change', 'date', 'limit', 'pass'] as const;
 export type WaitKind = (typeof KINDS)[number];
 
 export interface NamedWait {
   readonly budget: TimingBudget;
   readonly kind: WaitKind;
-  /** The time of a change, or the phase of a date. */
+  /** The time of a change or a pass, or the phase of a date. */
   readonly at?: number | undefined;
   /** Whether it passes over the idle timer of a pool. */
   readonly passesIdle?: boolean;
@@ -34,6 +34,7 @@ const WORDS: Readonly<Record<TimingBudget, Partial<Record<WaitKind, string>>>> =
     change: 'until',
     date: 'phase',
     limit: 'month-end',
+    pass: 'pass',
   },
   slowCall: { timer: 'slow', expiry: 'slow-expiry', change: 'slow-until', limit: 'slow-limit' },
 };
@@ -57,10 +58,6 @@ export function keyOfWait(wait: NamedWait): string {
   if (wait.passesIntervals) return `${key}:${PAST_INTERVALS}`;
   return passesIdle && isUpToTimer(wait) ? `${key}:${PAST_IDLE}` : key;
 }
-
-/** The name of the wait until a time that bisection has found. */
-export const keyOfWaitUntil = (budget: TimingBudget, at: number): string =>
-  keyOfWait({ budget, kind: 'change', at });
 
 /** The name of the late start until the next date with a phase. */
 export const keyOfPhase = (at: number): string =>

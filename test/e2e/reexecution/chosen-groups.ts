@@ -4,7 +4,7 @@ import { exactColumns, exactKeys } from './data-situations.ts';
 import { savedWithoutTimerSteps, shortTimers } from './event-loop-situations.ts';
 import { lifetimes, lifetimesFromSetup } from './expiry-situations.ts';
 import { deadSessions, lateCommands, lateCommits } from './half-open-situations.ts';
-import { timeInPostgres, timeInRedis } from './late-start-situations.ts';
+import { heartbeatInRedis, timeInPostgres, timeInRedis } from './late-start-situations.ts';
 import { deadlocks, locks, singleStatements } from './postgres-situations.ts';
 import { crashes, guards, lostResponses, nodeFeatures, secrets } from './process-situations.ts';
 import { counters, randomIds, waits } from './redis-situations.ts';
@@ -31,6 +31,7 @@ export const CHOSEN = {
   lateCommits,
   timeInPostgres,
   timeInRedis,
+  heartbeatInRedis,
   deadlocks,
   locks,
   singleStatements,

@@ -72,6 +72,29 @@ export function timeInRedis({ cache, io: [one] }: Setup): void {
   );
 }
 
+export function heartbeatInRedis({ cache, io: [one] }: Setup): void {
+  async function work() {
+    if (!(await one.set('lease', 1, 'PX', 30_000, 'NX'))) return;
+    let beats = 0;
+    const beat = setInterval(() => beats++ < 4 && one.pexpire('lease', 30_000), 10_000);
+    if ((await one.incr('workers')) > 1) await one.set('overlap', 1);
+    await new Promise((resolve) => setTimeout(resolve, 85_000));
+    clearInterval(beat);
+    await one.decr('workers');
+  }
+  violates(
+    END,
+    'a lease expires after more timers than a late start can stop at',
+    {
+      world: { cache },
+      tasks: { ann: work, bob: work },
+      end: ({ cache }) => cache['overlap'] === undefined,
+      set: { slowCall: 0, preemptions: 0 },
+    },
+    'while timers fire',
+  );
+}
+
 export function timeInPostgres({ db, rows }: Setup): void {
   const world = { db };
   async function buy(who: string) {

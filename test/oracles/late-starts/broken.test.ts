@@ -5,12 +5,12 @@ import { countUntilViolation } from '../../unit/async/counts.ts';
 import { BROKEN, specOfProgram } from './specs.ts';
 
 test.each<[keyof typeof BROKEN, number]>([
-  ['batchLogger', 13],
-  ['debouncedSave', 9],
-  ['circuitBreaker', 17],
-  ['idleWorker', 15],
+  ['batchLogger', 15],
+  ['debouncedSave', 11],
+  ['circuitBreaker', 20],
+  ['idleWorker', 16],
   ['priceCache', 194],
-  ['autosave', 9],
+  ['autosave', 11],
   ['retriedPayment', 3],
   ['overtakenAttempt', 9],
   ['leakedConnection', 4],

@@ -66,14 +66,9 @@ test.each<Row>([
     { ann: oncePerDay, bob: oncePerDay },
     FAST,
   ],
-  ['a request begins halfway through a timer', [15, 86], { halfway }, FAST],
+  ['a request begins halfway through a timer', [15, 87], { halfway }, FAST],
   ['a call ends within a window of two seconds', [48, 162], partway, {}],
-  [
-    'a second late start passes a sixth timer',
-    [188, 51],
-    ticking(6),
-    { ...FAST, lateStart: 2, preemptions: 9 },
-  ],
+  ['a late start passes a sixth timer', [16, 14], ticking(6), FAST],
   [
     'longestCall lets a call outlast an hour',
     [27, 3],

@@ -92,7 +92,7 @@ describe('waits', () => {
       { staged },
       { lateStart: 0 },
     ],
-    ['a late start lasts for five timers', [46, 16], ticking(5), { slowCall: 0 }],
+    ['a late start lasts for five timers', [46, 25], ticking(5), { slowCall: 0 }],
     ['a call outlasts a timer of an hour', [27, 3], timingOut(3_600_000), {}],
   ])('%s', expectCounts);
 });

@@ -33,10 +33,10 @@ const slow = (slowCall: number) => ({ lateStart: 0, slowCall, longestCall: 1000 
 
 test.each<Row>([
   ['one task runs three times', [14, 5], { add }, { ...PUNCTUAL, duplication: 2 }, hasThree],
-  ['two slow calls add up', [42, 11], { ann: within(1500) }, slow(2)],
-  ['three slow calls add up', [80, 28], { ann: within(2500) }, slow(3)],
+  ['two slow calls add up', [42, 21], { ann: within(1500) }, slow(2)],
+  ['three slow calls add up', [80, 38], { ann: within(2500) }, slow(3)],
   ['two slow calls outlast one timer', [50, 17], { timingOut }, slow(2)],
-  ['a slow response and a slow request outlast a lease', [37, 13], { leasing }, slow(2)],
+  ['a slow response and a slow request outlast a lease', [37, 22], { leasing }, slow(2)],
 ])('%s', expectCounts);
 
 test.each([false, true])('no budget is exceeded (live fakes: %s)', async (isLive) => {
@@ -45,5 +45,5 @@ test.each([false, true])('no budget is exceeded (live fakes: %s)', async (isLive
     await countOfPass(specOfTasks(isLive, { add }, { properties }), { duplication: 2 }),
     await countOfPass(specOfTasks(isLive, { ann: within(2000) }), slow(2)),
   ];
-  expect(counts).toEqual(isLive ? [19, 18] : [14, 38]);
+  expect(counts).toEqual(isLive ? [19, 28] : [14, 38]);
 });

@@ -62,8 +62,8 @@ test.each<[string, readonly number[], Tasks, Settings]>([
     { ann: oncePerDay, bob: oncePerDay },
     { ...FAST, lateStart: 0 },
   ],
-  ['one late start passes no sixth timer', [46, 17], ticking(6), { ...FAST, preemptions: 9 }],
-  ['a late start stalls no call, and delays no timer', [42, 263], { timed, work }, FAST],
+  ['one late start passes at most 205 timers', [46, 26], ticking(206), { ...FAST, preemptions: 9 }],
+  ['a late start stalls no call, and delays no timer', [42, 264], { timed, work }, FAST],
 ])('%s', async (_, counts, tasks, set) => {
   const countWith = (isLive: boolean) => countOfPass(specOfTasks(isLive, tasks), set);
   expect([await countWith(false), await countWith(true)]).toEqual(counts);

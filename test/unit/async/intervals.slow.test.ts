@@ -3,7 +3,7 @@
 import { describe, expect, test } from 'vitest';
 import { check } from '../../../checker/commands/library/check.ts';
 import { checkCommand } from '../commands/cli/fake-io.ts';
-import { sleep, specOfTasks, type Task, type Tasks } from './programs.ts';
+import { sleep, specOfTasks, storeNever, type Task, type Tasks, ticking } from './programs.ts';
 import { expectCounts, PUNCTUAL, type Row } from './rows.ts';
 
 const DAY = 86_400_000;
@@ -47,8 +47,37 @@ const outlastsTimeout: Task = async ({ store }) => {
   await store.set('bug', isLate);
 };
 
+/** Ann stops renewing her lease while she is still working. It is stored as text, so only bisection shows its end. */
+const hiddenLease: Tasks = {
+  async ann({ store }) {
+    const renew = () => store.set('until', new Date(Date.now() + 30_000).toISOString());
+    let beats = 0;
+    const beat = setInterval(() => beats++ < 7 && renew(), 10_000);
+    await Promise.all([renew(), sleep(115_000)]);
+    clearInterval(beat);
+    await store.add('done');
+  },
+  async bob({ store }) {
+    const hasExpired = Date.parse(String(await store.get('until'))) < Date.now();
+    if (hasExpired && !(await store.has('done'))) await store.add('bug');
+  },
+};
+
+/** It gives up after ten polls. */
+const impatient: Tasks = {
+  async ann({ store }) {
+    for (let polls = 0; polls < 10; polls++)
+      if (await sleep(100).then(() => store.has('ready'))) return;
+    await store.add('gave up');
+  },
+  bob: ({ store }) => store.add('ready'),
+};
+
 test.each<Row>([
-  ['a late start passes a day of quiet rounds', [61, 116], sweeping(DAY), FAST, isChargedTwice],
+  ['a request comes after the last timer that it can pass', [14, 30], ticking(205), FAST],
+  ['a lease in no recognisable form ends after ten heartbeats', [32, 244], hiddenLease, FAST],
+  ['a task begins after the last timer', [12, 38], impatient, FAST, (log) => log.length > 1],
+  ['a late start passes a day of quiet rounds', [61, 175], sweeping(DAY), FAST, isChargedTwice],
   ['a slow call passes quiet rounds', [53, 5], { outlastsTimeout }, { lateStart: 0 }],
   [
     'an interval makes its first call in a late round',
@@ -66,6 +95,32 @@ test.each<Row>([
 
 describe.each([false, true])('with live fakes: %s', (isLive) => {
   const checkOf = (tasks: Tasks, faults: object) => check(specOfTasks(isLive, tasks, { faults }));
+
+  test('a late start ends after a stored expiry, with each timer on time and within maxSteps', async () => {
+    const seen = new Set<number>();
+    const server: Task = async ({ store }) => {
+      const start = Date.now();
+      let rounds = 0;
+      const beat = setInterval(
+        () => store.set('bug', Date.now() - start !== ++rounds * 1000),
+        1000,
+      );
+      await store.set('until', start + 60_500);
+      const stop = async () => {
+        clearInterval(beat);
+        await store.set('at', Date.now() - start);
+      };
+      return { stop };
+    };
+    const properties = [
+      storeNever(({ values }) => seen.add(Number(values['at'])) && values['bug']),
+    ];
+    const subject = specOfTasks(isLive, { server }, { properties, faults: { slowCall: 0 } });
+    const { outcome, diagnostics } = await check(subject, { set: { preemptions: 0 } });
+    expect(outcome).toBe('holds');
+    expect(diagnostics.map(({ code }) => code)).not.toContain('task-cut-off');
+    expect(seen).toContain(60_501);
+  });
 
   test('a quiet interval keeps no execution alive, and the pass says so', async () => {
     const { text } = await checkCommand(specOfTasks(isLive, sweeping(DAY), { faults: PUNCTUAL }));

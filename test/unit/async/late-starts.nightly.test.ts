@@ -15,6 +15,7 @@ import {
   spec,
   weak,
 } from '../../../checker/index.ts';
+import { LIMITS } from '../../../checker/language/spec/async-limits.ts';
 import { checkCommand, run } from '../commands/cli/fake-io.ts';
 import {
   NO_BUG,
@@ -29,7 +30,7 @@ import {
 import { expectCounts, RESTART, type Row } from './rows.ts';
 
 const about = 'requests that begin later';
-const LIMIT = 'A late start waits for at most 5 timers.';
+const LIMIT = LIMITS.lateTimers.caveat;
 
 const EXECUTORS = [
   ['snapshotted fakes', false],
@@ -46,11 +47,11 @@ describe.each(EXECUTORS)('the limit of five timers, with %s', (_, isLive) => {
 
   test('a pass says that it met this limit, which prunes nothing', async () => {
     const options = ['--set', 'lateStart=1,preemptions=9', '--details'];
-    expect((await checkCommand(specOf(ticking(6)), ...options)).text).toContain(LIMIT);
-    const { out } = await checkCommand(specOf(ticking(6)), ...options, '--format', 'json');
+    expect((await checkCommand(specOf(ticking(206)), ...options)).text).toContain(LIMIT);
+    const { out } = await checkCommand(specOf(ticking(206)), ...options, '--format', 'json');
     expect(JSON.parse(out)).toMatchObject({
       outcome: 'holds',
-      caveats: [LIMIT],
+      caveats: expect.arrayContaining([LIMIT, LIMITS.passedTimers.caveat]),
       limits: [{ cut: 0 }, { cut: 0 }],
     });
   });
@@ -64,7 +65,7 @@ describe.each(EXECUTORS)('the limit of five timers, with %s', (_, isLive) => {
     };
     const { text } = await checkCommand(specOf(tasks), '--set', 'lateStart=1');
     expect(text).toMatch(/faults up to 1 late start .* HOLDS/);
-    expect(text).not.toMatch(/at most 5 timers|late starts/);
+    expect(text).not.toMatch(/Built-in limits/);
   });
 });
 
@@ -126,11 +127,11 @@ describe.each(EXECUTORS)('the setting, with %s', (_, isLive) => {
       variants,
       scopes: { only: { preemptions: 9, lateStart } },
     });
-    const before = [specOf(ticking(6), set(1))];
+    const before = [specOf(ticking(206), set(1))];
     const { files } = await run(['check', '--all', '--update'], before);
     const replay = await run(['replay', 'counterexamples/store/later.json'], before, { files });
     expect(replay.out).toContain('confirmed');
-    const after = await run(['check', '--all'], [specOf(ticking(6), set())], { files });
+    const after = await run(['check', '--all'], [specOf(ticking(206), set())], { files });
     expect(after.out).toContain('lateStart went from 1 to 0');
   });
 });

@@ -7,7 +7,7 @@ import { getOrCreate, sumOf } from '../../../language/collections.ts';
 import { type AsyncLimit, LIMITS } from '../../../language/spec/async-limits.ts';
 import { LATE_START, SLOW_CALL } from '../../../language/spec/timing-budgets.ts';
 import { uniqueBy } from '../../../language/values/sort-by-key.ts';
-import { keyOfPhase, keyOfWaitUntil } from '../../../search/trace/wait-names.ts';
+import { keyOfPhase, keyOfWait } from '../../../search/trace/wait-names.ts';
 import { START } from '../../runtime/virtual-host.ts';
 import {
   type Course,
@@ -19,10 +19,11 @@ import {
   timeOfPhase,
 } from '../../tasks/moments.ts';
 import type { TaskSettings } from '../../tasks/settings.ts';
+import { farMomentsIn, farSpanOf } from '../../tasks/waits.ts';
 import { stepNamed } from '../enabled-step.ts';
 import type { Execution } from '../execution.ts';
 import { keyOfLateRequest, WAIT_FOR_LIMIT } from '../network-hooks.ts';
-import { readExpiries, readingsOf } from '../passing-time.ts';
+import { lullsAhead, originOf, readExpiries, readingsOf } from '../passing-time.ts';
 import { isApartFrom, SERVER_GRAIN, type WaitSite } from '../wait-sites.ts';
 import {
   behaviourOf,
@@ -138,7 +139,8 @@ export class WaitSurvey {
       if (!this.#hasTimers && phases.length === 0 && (await this.ignoresTime()))
         return void this.#runner.evidence.caveats.add(PROBED);
       const changes = this.#hasReadings ? await this.#findChanges() : undefined;
-      this.#runner.changes = changes && { ...changes, phases };
+      const passes = await this.#findPasses();
+      this.#runner.changes = { lateStart: [], slowCall: [], ...changes, phases, passes };
     } catch (error) {
       // The waits are queued even then, which keeps the search from counting as complete.
       if (!(error instanceof SurveyStopped)) throw error;
@@ -315,6 +317,26 @@ export class WaitSurvey {
     return { [LATE_START]: [...found[LATE_START]], [SLOW_CALL]: [...found[SLOW_CALL]] };
   }
 
+  /** The ends of the late starts that pass many timers. Each belongs to one site. */
+  async #findPasses() {
+    const passes: Record<string, readonly number[]> = {};
+    for (const { choice, site } of uniqueBy(this.#sites, ({ site }) => site.passKey ?? '')) {
+      if (site.passKey === undefined) continue;
+      const [lulls, origin] = await this.#after(
+        keysTo(choice),
+        async (execution) => [await lullsAhead(execution), originOf(execution)] as const,
+      );
+      const far = farSpanOf(lulls, origin);
+      if (far === undefined) continue;
+      const changes: number[] = [];
+      for (const actor of site.actors)
+        changes.push(...(await this.#bisect(choice, { ...site, ...far }, actor, true)));
+      const grain = this.#hasServers ? SERVER_GRAIN : 1;
+      passes[site.passKey] = farMomentsIn(lulls, { ...far, grain }, changes, this.#onLimit);
+    }
+    return passes;
+  }
+
   /** Leaves out the expiries that a server shows wherever they matter. */
   async #hiddenAmong(changes: readonly number[], choice: Choice): Promise<readonly number[]> {
     if (!this.#hasServers || changes.length === 0) return changes;
@@ -366,7 +388,7 @@ export class WaitSurvey {
     });
   }
 
-  async #bisect(choice: Choice, site: WaitSite, actor: string) {
+  async #bisect(choice: Choice, site: WaitSite, actor: string, isFar = false) {
     const bisection = changesOfCourse(
       {
         ...site,
@@ -378,7 +400,7 @@ export class WaitSurvey {
     );
     let probe = bisection.next();
     while (!probe.done) {
-      const course = await this.#courseAt(probe.value, choice, site, actor);
+      const course = await this.#courseAt(probe.value, choice, site, actor, isFar);
       // Code that neither reads the clock nor races with a timer takes the same course at all times.
       if (probe.value === site.now && course.isTimeless && !this.#hasTimers) return [];
       probe = bisection.next(course);
@@ -391,6 +413,7 @@ export class WaitSurvey {
     choice: Choice,
     site: WaitSite,
     actor: string,
+    isFar: boolean,
   ): Promise<Course & { isTimeless?: boolean }> {
     if (this.#isOnNetwork) {
       const schedule = [...keysTo(choice.previous), keyOfLateRequest('probe', time), actor];
@@ -401,7 +424,8 @@ export class WaitSurvey {
         return course;
       });
     }
-    const wait = time > site.now ? [keyOfWaitUntil(site.budget, time)] : [];
+    const key = keyOfWait({ budget: site.budget, kind: isFar ? 'pass' : 'change', at: time });
+    const wait = isFar || time > site.now ? [key] : [];
     return this.#after([...keysTo(choice), ...wait], async (execution) => {
       const readings = readingsOf(execution);
       const course = await courseOf(execution, actor, choice.reader, this.#maxSteps);

@@ -37,6 +37,9 @@ export interface FakeState {
   readonly timer?: FakeTimer;
 }
 
+export const timerEventsIn = ({ events = [] }: FakeState): number =>
+  events.filter(({ method }) => method === undefined).length;
+
 export interface FakeTimer extends Pick<PendingTimer, 'wait' | 'due'> {
   readonly isInterval: boolean;
   /** Whether any pending timer is worth waiting for once all tasks have ended. Intervals and timers after `unref()` are not. */

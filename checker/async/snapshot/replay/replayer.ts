@@ -18,6 +18,7 @@ import { ChangedResults } from './changed-results.ts';
 import type { EventLog, ProcessSnapshot } from './event-log.ts';
 import {
   type Connect,
+  ContinuedReplay,
   type ProcessProgram,
   replayProcess,
   type TaskCode,
@@ -55,6 +56,7 @@ export class Replayer {
   readonly #program: ProcessProgram;
   readonly #group: ReplayGroup;
   readonly #snapshots = new RecentCache<ProcessSnapshot>();
+  #pass: ContinuedReplay | undefined;
   #count = 0;
   #longest: EventLog = { events: [] };
   #isServer = false;
@@ -79,7 +81,18 @@ export class Replayer {
     return this.#group.ids;
   }
 
+  /** Until `endPass`, each log must extend the one before. Replaying each from its beginning would take quadratic time. */
+  beginPass(): void {
+    this.#pass = new ContinuedReplay(this.#program);
+  }
+
+  endPass(): void {
+    this.#pass?.discard();
+    this.#pass = undefined;
+  }
+
   replay(log: EventLog): ProcessSnapshot {
+    if (this.#pass) return this.#pass.replay(log);
     const { events, life: incarnation = 0, began: startTime = 0, extreme } = log;
     const draw = extreme ? `${extreme.events} ${extreme.index} ${extreme.end}` : '';
     const key = `${incarnation} ${startTime} ${draw} ${log.reversesIds} ${canonicalKey(events)}`;

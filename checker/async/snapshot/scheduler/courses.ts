@@ -17,7 +17,7 @@ import type { Fields } from '../../tasks/values/property-data.ts';
 import { withoutPreemption } from './preemption.ts';
 import type { ActiveProcess, ReadyEvent } from './ready-events.ts';
 import type { State } from './state.ts';
-import { startedTask } from './task-state.ts';
+import { startedTask, stepsIn } from './task-state.ts';
 import type { Waits } from './waits.ts';
 
 /** The changes by which tasks that have had no effects begin at another time. */
@@ -76,7 +76,7 @@ function courseOf(
   let [{ state }, time, sleeps] = [start, begin, 0];
   for (;;) {
     const active = process.activeIn(state, () => time);
-    if (active === undefined || active.log.events.length >= waits.settings.maxSteps) break;
+    if (active === undefined || stepsIn(active.log) >= waits.settings.maxSteps) break;
     const [next] = withoutPreemption({ ...active, ready: active.ready.filter(isNext) });
     if (next === undefined) {
       const own = [...active.snapshot.timers.values()].filter((timer) => timer.call === call);
