@@ -1,7 +1,7 @@
 /** Shortens values and SQL statements for the one-line descriptions of steps in a trace. */
 
 import { truncate } from '../../language/values/abbreviate.ts';
-import type { PendingTimer } from '../runtime/virtual-timers.ts';
+import { MAX_DELAY, type PendingTimer } from '../runtime/virtual-timers.ts';
 import { exactDuration } from './time.ts';
 
 /** Puts a statement or a value on one line of limited length. */
@@ -9,12 +9,18 @@ export const truncateLine = (text: string, maxLength: number): string =>
   truncate(text.trim().replaceAll(/\s+/g, ' '), maxLength);
 
 export const timerText = (
-  { kind, wait }: Pick<PendingTimer, 'kind' | 'wait'>,
+  { kind, wait, overflow }: Pick<PendingTimer, 'kind' | 'wait' | 'overflow'>,
   owner = '',
 ): string =>
   kind === 'immediate'
     ? `an immediate${owner} runs`
-    : `a ${exactDuration(wait).replace('days', 'day')} timer${owner} fires`;
+    : `a ${exactDuration(wait).replace('days', 'day')} timer${owner} fires${overflowText(overflow)}`;
+
+/** Says why a timer has 1 ms, if its delay was too long. */
+export const overflowText = (overflow: number | undefined): string =>
+  overflow
+    ? ` (its delay of ${overflow} ms overflowed, because Node.js allows only ${MAX_DELAY})`
+    : '';
 
 /** Prefixes the description of a step with the server request to which it belongs. */
 export const inCall = (call: string, text: string): string =>

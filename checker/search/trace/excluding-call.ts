@@ -1,6 +1,7 @@
 /** Finds the largest `longestCall` that excludes a counterexample of async code, by repeating its steps with shorter calls. */
 
 import { ignoringErrors } from '../../language/errors.ts';
+import type { TimerNotes } from '../../language/model/instance.ts';
 import { type Configuration, configure } from '../../language/spec/configuration.ts';
 import type { Spec } from '../../language/spec/spec.ts';
 import {
@@ -39,31 +40,47 @@ export function* bisectCalls(
   return low * grain;
 }
 
-/** Adds `excludingCall` to a counterexample with snapshotted fakes. A variant is meant to fail, so it needs no advice. */
+export const mergeNotes = (notes: readonly TimerNotes[]): TimerNotes => ({
+  hasInterval: notes.some(({ hasInterval }) => hasInterval),
+  timedOut: [...new Set(notes.flatMap(({ timedOut }) => timedOut))],
+});
+
+/** Adds `excludingCall` and `timers` to a counterexample with snapshotted fakes. A variant is meant to fail, so it needs no advice. */
 export function withExcludingCall(trace: Trace, spec: Spec): Trace {
   const { property, steps, parameters, variant } = trace;
   const isAdvised =
     property.shows === 'violation' && spec.variants[variant ?? '']?.violates !== property.name;
   if (!isAdvised || !hasLongestCall(spec) || !steps.some(({ transition }) => isSlow(transition)))
     return trace;
+  const configurationWith = (longestCall: number) =>
+    configure(spec, {
+      variant: variant ?? undefined,
+      set: { ...parameters, [LONGEST_CALL]: longestCall },
+    });
   const search = () => {
+    const longestCall = longestCallIn(parameters);
+    const timers = timerNotesIn(configurationWith(longestCall), trace);
     // Most waits end at the first moment at which they matter, or a millisecond later.
     const length = slowTimeIn(trace);
-    const bisection = bisectCalls(longestCallIn(parameters), 1, [length, length - 1, length - 2]);
+    const bisection = bisectCalls(longestCall, 1, [length, length - 1, length - 2]);
     let probe = bisection.next();
-    while (!probe.done) {
-      const set = { ...parameters, [LONGEST_CALL]: probe.value };
-      probe = bisection.next(
-        happensIn(configure(spec, { variant: variant ?? undefined, set }), trace),
-      );
-    }
-    return probe.value;
+    while (!probe.done)
+      probe = bisection.next(repetitionIn(configurationWith(probe.value), trace) !== undefined);
+    return { timers, ...(probe.value > 0 && { excludingCall: probe.value }) };
   };
   // The model may throw in a state that the search has never reached.
-  const excludingCall = runAttributed(`${spec.name}: a step of a trace`, () =>
-    ignoringErrors(search),
-  );
-  return excludingCall ? { ...trace, excludingCall } : trace;
+  const notes = runAttributed(`${spec.name}: a step of a trace`, () => ignoringErrors(search));
+  return { ...trace, ...notes };
+}
+
+function timerNotesIn(configuration: Configuration, trace: Trace): TimerNotes {
+  const { model } = configuration;
+  const { steps = [] } = repetitionIn(configuration, trace) ?? {};
+  const rest = steps.slice(steps.findIndex(({ transition }) => isSlow(transition)));
+  // The states are the model's own.
+  const notesIn = (state: unknown) =>
+    (model.kind === 'system' && model.timersIn?.(state as never)) || [];
+  return mergeNotes(rest.flatMap(({ target }) => notesIn(target)));
 }
 
 const isSlow = (transition: Transition): boolean =>
@@ -80,15 +97,15 @@ function slowTimeIn({ steps }: Trace): number {
   return total;
 }
 
-/** Whether the same actions lead to the same violation, whatever their times. */
-function happensIn(configuration: Configuration, trace: Trace): boolean {
+/** An execution in which the same actions lead to the same violation, whatever their times. */
+function repetitionIn(configuration: Configuration, trace: Trace): ModelExecution | undefined {
   let executions = initialExecutions(configuration);
   for (const { transition } of trace.steps)
     executions = uniqueBy(
       executions.flatMap((execution) => counterparts(transition, execution, configuration)),
       (execution) => execution.system.key(lastStateOf(execution)),
     );
-  return executions.some(
+  return executions.find(
     (execution) => typeof conclude(trace, configuration, execution) !== 'string',
   );
 }

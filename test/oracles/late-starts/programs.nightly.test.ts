@@ -91,7 +91,9 @@ test.each(TOGETHER)('$about, but only if the requests arrive together', async (p
     ),
     'VIOLATED',
   );
-  expect(report).toMatch(/This needs a late start.* faults: \{ slowCall: 0, lateStart: 0 \},/);
+  expect(report).toMatch(
+    /This execution needs a late start.* faults: \{ slowCall: 0, lateStart: 0 \},/,
+  );
   expect(await verdictOf(program, { isFixed: true, faults: TOGETHER_AND_FAST })).toBe('HOLDS');
 });
 

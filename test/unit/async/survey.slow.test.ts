@@ -35,7 +35,6 @@ test('with snapshots, a pass says that a request had more sleeps than were follo
 describe('on a network', () => {
   test.each<[keyof typeof SHOPS, string]>([
     ['closedOnSundays', 'The nodes start on Sun, 13 Jan 2030'],
-    ['besideHeartbeats', 'The nodes start on Sun, 13 Jan 2030'],
     ['staleCalendar', 'The late request begins on Sun, 13 Jan 2030'],
     ['window', 'after a pause of 16 min'],
   ])('%s is violated, also in a replay', async (name, words) => {

@@ -1,41 +1,69 @@
 /** Finds the largest `longestCall` that excludes a re-executed counterexample, by repeating its schedule with shorter calls. */
 
+import type { TimerNotes } from '../../../language/model/instance.ts';
 import { SLOW_CALL } from '../../../language/spec/timing-budgets.ts';
-import { bisectCalls } from '../../../search/trace/excluding-call.ts';
+import { bisectCalls, mergeNotes } from '../../../search/trace/excluding-call.ts';
 import type { Trace } from '../../../search/trace/trace.ts';
-import { waitNamed } from '../../../search/trace/wait-names.ts';
+import { timingBudgetOf } from '../../../search/trace/wait-names.ts';
+import { isTimeout, keepingOrigins } from '../../tasks/timeouts.ts';
+import { nameOf } from '../enabled-step.ts';
+import type { Execution } from '../execution.ts';
 import { SERVER_GRAIN } from '../wait-sites.ts';
-import { ReplayPolicy } from './policies.ts';
+import { type Policy, ReplayPolicy } from './policies.ts';
 import type { Runner } from './runner.ts';
 
-/** The largest `longestCall` with which the schedule of a counterexample no longer violates its property; 0 if it has no slow wait. */
-export async function findExcludingCall(
+const isSlow = (key: string): boolean => timingBudgetOf(key) === SLOW_CALL;
+
+/** Adds `excludingCall` and `timers` to a counterexample that has a slow call. */
+export async function withExcludingCall(
   prober: Runner,
-  { schedule = [], property }: Trace,
+  trace: Trace,
   longestCall: number,
-) {
-  if (!schedule.some((key) => waitNamed(key)?.budget === SLOW_CALL)) return 0;
+): Promise<Trace> {
+  const { schedule = [], property } = trace;
+  if (!schedule.some(isSlow)) return trace;
   let hasDrift = false;
-  const isViolated = async (shorterCall: number) => {
-    let hasVerdict = false;
+  /** Returns the notes on the timers up to the violation, or undefined if there is none. */
+  const repeat = async (shorterCall: number) => {
+    const replay = new ReplayPolicy(schedule);
+    const notes: TimerNotes[] = [];
+    let timers: TimerNotes | undefined;
+    const isNew: Policy['isNew'] = (execution) => {
+      if (execution.schedule.some(isSlow)) notes.push(...timerNotesIn(execution));
+      return true;
+    };
     await prober.run({
-      policy: new ReplayPolicy(schedule),
+      policy: { isNew, choose: (steps, execution) => replay.choose(steps, execution) },
       isRecorded: false,
-      isUndecided: (name) => name === property.name && !hasVerdict,
+      isUndecided: (name) => name === property.name && timers === undefined,
       mode: { isLogged: false, isSilent: true, shorterCall },
       onVerdict: () => {
-        hasVerdict = true;
+        timers = mergeNotes(notes);
         return false;
       },
       onEnd: async ({ servers }) => {
         hasDrift ||= servers.clock.hasDrift;
       },
     });
-    return hasVerdict;
+    return timers;
   };
-  if (!(await isViolated(longestCall))) return 0;
+  const timers = await keepingOrigins(() => repeat(longestCall));
+  if (timers === undefined) return trace;
   const bisection = bisectCalls(longestCall, hasDrift ? SERVER_GRAIN : 1);
   let probe = bisection.next();
-  while (!probe.done) probe = bisection.next(await isViolated(probe.value));
-  return probe.value;
+  while (!probe.done) probe = bisection.next((await repeat(probe.value)) !== undefined);
+  return { ...trace, timers, ...(probe.value > 0 && { excludingCall: probe.value }) };
+}
+
+function timerNotesIn(execution: Execution): readonly TimerNotes[] {
+  const waiting = execution.pendingCalls().map(({ task }) => task);
+  return execution.tasks.map((task) => {
+    const isOvertaken = task.host.timers.hasJustFired && waiting.includes(task.name);
+    return {
+      hasInterval: execution.timerSteps.visibleTimers(task).some(({ kind }) => kind === 'interval'),
+      timedOut: [...task.failures].flatMap(([call, failure]) =>
+        isTimeout(failure, isOvertaken && call === task.call) ? nameOf({ task, call }) : [],
+      ),
+    };
+  });
 }

@@ -1,6 +1,7 @@
 import { expect, test } from 'vitest';
 import { check } from '../../../../checker/commands/library/check.ts';
 import { LIMITS } from '../../../../checker/language/spec/async-limits.ts';
+import { SHOPS } from '../surveyed-programs.ts';
 import { tokens } from './tokens.ts';
 
 test.each([
@@ -22,4 +23,10 @@ test('a pass says that heartbeats have put a lifetime out of reach', async () =>
   const { verdict, reexecution } = await check(tokens(20_000, 30_000, 15_000));
   expect(verdict).toBe('HOLDS');
   expect(reexecution?.caveats.join()).toContain(LIMITS.lateRequest.caveat);
+});
+
+test('beside heartbeats, the nodes start on a Sunday, which no late request could reach', async () => {
+  const { counterexample, reexecution } = await check(SHOPS.besideHeartbeats());
+  expect(counterexample?.text).toContain('The nodes start on Sun, 13 Jan 2030');
+  expect(reexecution?.caveats).toContain(LIMITS.lateRequest.caveat);
 });
