@@ -121,7 +121,7 @@ describe('a sweep continues after combinations that are impossible: 2', () => {
              1       1        holds       2
              1       2  not checked                 vote: the model cannot be built with these parameters:
                                                     no quorum of 2 among 1 at define
-                                                    (test/unit/commands/cli/sweep.test.ts:LINE)
+                                                    (test/unit/commands/cli/sweep.slow.test.ts:LINE)
              2       1        holds       2
              2       2        holds       3
 
@@ -140,7 +140,7 @@ describe('a sweep continues after combinations that are impossible: 2', () => {
         "complete": false,
         "diagnostics": [],
         "error": "vote: the model cannot be built with these parameters: no quorum of 2 among 1
-        at define (test/unit/commands/cli/sweep.test.ts:LINE)",
+        at define (test/unit/commands/cli/sweep.slow.test.ts:LINE)",
         "outcome": "inconclusive",
         "property": null,
         "settings": {
