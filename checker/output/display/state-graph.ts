@@ -2,7 +2,11 @@ import { getOrCreate } from '../../language/collections.ts';
 import { UsageError } from '../../language/errors.ts';
 import type { Configuration } from '../../language/spec/configuration.ts';
 import { redact } from '../../language/values/secrets.ts';
-import { exceededBound, transitionSystemOf } from '../../search/semantics/configured-system.ts';
+import {
+  exceededBound,
+  isIrrelevant,
+  transitionSystemOf,
+} from '../../search/semantics/configured-system.ts';
 import type { StateJson, Transition } from '../../search/semantics/transition.ts';
 import type { ModelState } from '../../search/semantics/transition-system.ts';
 
@@ -40,11 +44,19 @@ export function referenceStateGraph(configuration: Configuration): StateGraph {
     });
   const initial = new Set(system.initial.map(numberOf)).size;
   const steps: StateGraph['steps'][number][] = [];
+  const omitted: Transition[] = [];
   for (let from = 0; from < states.length; from++)
     for (const { transition, target } of system.successors(states[from]!)) {
       if (exceededBound(configuration, target, system.view(target)) !== undefined) continue;
+      if (isIrrelevant(configuration, transition)) {
+        omitted.push(transition);
+        continue;
+      }
       const to = numberOf(target);
       if (to !== from) steps.push({ from, to, transition });
     }
+  // A later state may have shown that such a step matters.
+  if (omitted.some((step) => !isIrrelevant(configuration, step)))
+    return referenceStateGraph(configuration);
   return redact({ states: states.map((state) => system.jsonOf(state)), initial, steps });
 }

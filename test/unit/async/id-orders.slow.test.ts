@@ -3,7 +3,19 @@
 import { randomBytes, randomUUID } from 'node:crypto';
 import { describe, expect, test } from 'vitest';
 import { check } from '../../../checker/commands/library/check.ts';
-import { inEveryOrder, invariant, type Spec, serializable, spec } from '../../../checker/index.ts';
+import {
+  deadlockFree,
+  inEveryOrder,
+  invariant,
+  type Spec,
+  serializable,
+  spec,
+} from '../../../checker/index.ts';
+import { configure } from '../../../checker/language/spec/configuration.ts';
+import { referenceStateGraph } from '../../../checker/output/display/state-graph.ts';
+import { StateNode } from '../../../checker/output/explorer/state-node.ts';
+import { runInMacrotask } from '../../../checker/search/limits/macrotask.ts';
+import { initialExecutions } from '../../../checker/search/trace/execution.ts';
 import { run } from '../commands/cli/fake-io.ts';
 import { countOfPass } from './counts.ts';
 import { specOfTasks, storeNever, type Task, type Tasks } from './programs.ts';
@@ -126,6 +138,47 @@ describe.each([
       texts.push(...(out.match(/random ids sort in the opposite order/g) ?? []));
     }
     expect(texts).toHaveLength(1);
+  });
+});
+
+describe('with snapshots', () => {
+  const afterCall = (id: () => string): Spec =>
+    specOfTasks(false, {
+      ann: (world) =>
+        world.store
+          .size()
+          .then(() => world.store.size())
+          .then(() => addTwo(id)(world)),
+    });
+
+  test.each([
+    ['no ids', () => 'fixed', false],
+    ['two ids', randomUUID, true],
+  ])(
+    'a graph, a report and the explorer have the second order only if it matters: %s',
+    async (_, id, isShown) => {
+      const subject = afterCall(id);
+      const graph = await runInMacrotask(() => referenceStateGraph(configure(subject, {})));
+      expect(JSON.stringify(graph).includes('opposite order')).toBe(isShown);
+      const { out } = await run(['check', 'store', '--format=json'], [subject]);
+      expect(out.includes('order of ids')).toBe(isShown);
+      const configuration = configure(subject, { set: PUNCTUAL });
+      const [start] = initialExecutions(configuration).map(
+        (one) => new StateNode(configuration, one),
+      );
+      await runInMacrotask(() => {
+        for (let node = start; node; ) node = node.after(0);
+      });
+      expect(start?.offered).toHaveLength(isShown ? 2 : 1);
+    },
+  );
+
+  test('the second order hides no deadlock from a replay', async () => {
+    const properties = [deadlockFree('something can happen')];
+    const subject = specOfTasks(false, { ann: () => new Promise(() => {}) }, { properties });
+    const { files } = await run(['check', 'store'], [subject]);
+    const trace = [...files.keys()].find((name) => name.endsWith('.json')) ?? '';
+    expect((await run(['replay', trace], [subject], { files })).out).toContain('confirmed');
   });
 });
 

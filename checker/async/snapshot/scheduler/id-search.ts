@@ -6,6 +6,7 @@ import { HIDDEN_FIELD } from '../../../language/values/json.ts';
 import { limitsAfter, startStopwatch } from '../../../search/limits/stopwatch.ts';
 import type { Monitor } from '../../../search/pipeline/monitor.ts';
 import { idCaveat, REVERSAL_TEXT } from '../../tasks/random-ids.ts';
+import { nextEventTime } from './clock.ts';
 import type { Process } from './process-steps.ts';
 import { type State, type TaskStep, withShared } from './state.ts';
 import { STARTED, startedTask } from './task-state.ts';
@@ -20,14 +21,17 @@ export function reversalSteps(state: State, processes: readonly Process[]): read
   const isInitial =
     originals.every((process) => canonicalKey(process.taskIn(state)) === canonicalKey(STARTED)) &&
     canonicalKey(state[HIDDEN_FIELD]) === canonicalKey({ time: 0 });
-  if (!isInitial) return [];
+  // It must not be the only step, because it would hide a deadlock.
+  if (!isInitial || nextEventTime(processes, state) === Infinity) return [];
   const task = startedTask({ events: [], reversesIds: true, preemptions: 1 });
   const changes = Object.fromEntries(originals.map(({ name }) => [name, task]));
   return [withShared(state, { describe: () => REVERSAL_TEXT, changes }, { reversesIds: true })];
 }
 
+export const drawsIds = (processes: readonly Process[]): boolean =>
+  processes.some(({ ids }) => ids.hasTwo);
+
 export function withIdOrders(search: Monitor, processes: readonly Process[]): Monitor {
-  const drawsIds = () => processes.some(({ ids }) => ids.hasTwo);
   let isNeeded = false;
   return async (engine, configuration, declared, options) => {
     // The trace that a search continues may begin with the reversal.
@@ -36,7 +40,8 @@ export function withIdOrders(search: Monitor, processes: readonly Process[]): Mo
     if (!isNeeded) {
       const first = await search(engine, restrict(configuration), declared, options);
       const isViolated = !options.keepGoing && violates(first, configuration);
-      if (isViolated || !first.exploration.complete || !drawsIds()) return { ...first, restrict };
+      if (isViolated || !first.exploration.complete || !drawsIds(processes))
+        return { ...first, restrict };
       // A folder on disk belongs to one search.
       if (options.disk || !configuration.model.actions.some(isReversal))
         return { ...first, restrict, caveats: [idCaveat(false)] };

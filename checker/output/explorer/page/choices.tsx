@@ -18,7 +18,7 @@ import type { PaneProps } from './pane-props.ts';
  * on the user's path.
  */
 export function Choices({ node, path, navigate }: PaneProps): JSX.Element {
-  const { choices, enabled } = node;
+  const { choices, offered: enabled } = node;
   const faults = enabled.filter(({ successor }) => isFault(successor.transition));
   const keyOf = (choice: NextStep) => {
     const key = enabled.indexOf(choice) + 1;

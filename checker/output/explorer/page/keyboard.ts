@@ -45,7 +45,7 @@ const belongsToField = ({ key, target }: KeyboardEvent): boolean =>
 /** Where no step can be redone, `→` takes the first choice, except at the end of a counterexample or a witness. */
 function pathAfter(key: string, path: ExplorerPath, node: StateNode): ExplorerPath | undefined {
   const isOpenEnd = path.taken === path.choices.length && path.shows === undefined;
-  const choice = node.enabled[key === 'ArrowRight' && isOpenEnd ? 0 : Number(key) - 1];
+  const choice = node.offered[key === 'ArrowRight' && isOpenEnd ? 0 : Number(key) - 1];
   if (choice !== undefined) return withChoice(path, choice.number);
   const step = STEPS[key]?.(path);
   return step === undefined ? undefined : stepTo(path, step);
