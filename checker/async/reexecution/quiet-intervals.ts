@@ -1,6 +1,7 @@
 /**
  * Passes the rounds of quiet intervals in re-executed code. `tasks/waits.ts` has the rule. Live code cannot look ahead, so the rounds run on
- * the assumption that they are quiet, and an execution that has relied on that in vain is given up.
+ * the assumption that they are quiet, and an execution that has relied on that in vain is given up. An execution for a trace skips
+ * no round in a wait.
  */
 
 import { LIMITS } from '../../language/spec/async-limits.ts';
@@ -26,6 +27,8 @@ export class QuietIntervals {
   isContradicted = false;
   /** The server whose interval has turned out, at the end of the execution, to have work in a much later round. */
   restless: Task | undefined;
+  /** Whether a wait has skipped rounds. */
+  hasSkipped = false;
   readonly #context: TimedContext;
   readonly #rounds: number;
 
@@ -39,9 +42,13 @@ export class QuietIntervals {
     const { environment, timerSteps } = this.#context;
     const { lines } = environment.log;
     const { length } = lines;
-    const run = { timers: timerSteps.housekeeping, end: time, rounds: LIMITS.quietRounds.max };
-    const { isQuiet } = await this.#runRounds(run, this.#watch(environment.hasServers));
-    this.isContradicted = !isQuiet;
+    const rounds = environment.mode.isTraced ? Infinity : LIMITS.quietRounds.max;
+    const hasEffect = this.#watch(environment.hasServers);
+    const run = { timers: timerSteps.housekeeping, end: time, rounds };
+    const { hasSkipped } = await this.#runRounds(run, hasEffect);
+    await this.#context.settle();
+    this.hasSkipped ||= hasSkipped;
+    this.isContradicted = hasEffect();
     lines.length = length;
   }
 
@@ -89,15 +96,18 @@ export class QuietIntervals {
   /** Stops after the first round with an effect. */
   async #runRounds({ timers, end, rounds }: Rounds, hasEffect: () => boolean) {
     const context = this.#context;
-    const { environment, timerSteps } = context;
-    // A wait moves the clocks of the servers too, and fires the timers of packages.
-    const movesServers = environment.hasServers && end < Infinity;
+    const { environment } = context;
+    // The first rounds of a wait move the clocks of the servers too, and fire the timers of packages. For all, that would be too slow.
+    let roundsWithServers = environment.hasServers && end < Infinity ? LIMITS.quietRounds.max : 0;
     const nextDue = () => Math.min(...timers.map(dueOf));
     let hasSkipped = false;
-    for (const time of roundsBefore(end, nextDue, rounds)) {
-      hasSkipped = time > nextDue();
-      if (!movesServers) await this.#fireAt(time, timers, hasEffect);
-      else await (hasSkipped ? timerSteps.waitUntil(time) : passTo(context, time));
+    const skip = () => {
+      for (const { host, id } of timers) if (host.timers.skipRounds(id, end)) hasSkipped = true;
+    };
+    for (const time of roundsBefore(end, nextDue, rounds, skip)) {
+      hasSkipped ||= time > nextDue();
+      if (roundsWithServers-- > 0) await passTo(context, time);
+      else await this.#fireAt(time, timers, hasEffect);
       if (hasEffect()) return { isQuiet: false, hasSkipped };
     }
     if (hasSkipped) context.onLimit(LIMITS.quietRounds);

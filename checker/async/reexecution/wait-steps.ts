@@ -6,6 +6,7 @@
  * step `LOOK` there, which changes nothing but adds the waits to the list.
  */
 
+import { LIMITS } from '../../language/spec/async-limits.ts';
 import {
   LATE_START,
   SLOW_CALL,
@@ -20,6 +21,7 @@ import { lateText, PAST_INTERVALS, passedText, slowText } from '../tasks/wait-te
 import {
   type Allowance,
   endOfLull,
+  horizonOf,
   isUnused,
   type LateStart,
   type Lifetimes,
@@ -143,10 +145,11 @@ export class WaitSteps {
     const firstRound = Math.min(...intervals.map(({ due }) => due));
     if (firstRound === Infinity || firstRound <= this.#context.environment.time) return [];
     const next = timerSteps.nextEventPastIntervals;
-    if (lull) return this.#lateStarts({ ...lull, next }, firstRound);
+    const horizon = horizonOf(intervals);
+    if (lull) return this.#lateStarts({ ...lull, next, horizon }, firstRound);
     const timers = timerSteps.deadlines.filter(({ id }) => intervals.every((one) => one.id !== id));
     const isHeldBack = race && timers.length < race.timers.length;
-    return isHeldBack ? this.#slowCalls({ ...race, timers, next }, firstRound) : [];
+    return isHeldBack ? this.#slowCalls({ ...race, timers, next }, firstRound, horizon) : [];
   }
 
   #lullIn(ready: readonly EnabledStep[]): Lull | undefined {
@@ -219,7 +222,11 @@ export class WaitSteps {
     );
   }
 
-  #slowCalls(race: LiveRace | undefined, firstRound = -Infinity): readonly EnabledStep[] {
+  #slowCalls(
+    race: LiveRace | undefined,
+    firstRound = -Infinity,
+    horizon = Infinity,
+  ): readonly EnabledStep[] {
     if (race === undefined) return [];
     const { environment, current } = this.#context;
     const { longestCall } = this.#settings;
@@ -227,7 +234,8 @@ export class WaitSteps {
     const passesIntervals = firstRound > -Infinity;
     return waits.flatMap((wait) => {
       const { kind, time, isCharged, unit } = wait;
-      if (time <= firstRound) return [];
+      if (time > horizon) this.#context.onLimit(LIMITS.quietRounds);
+      if (time <= firstRound || time > horizon) return [];
       const name: NamedWait = { budget: SLOW_CALL, kind, at: timeInName(wait), passesIntervals };
       return waitStep(name, isCharged, async () => {
         this.#period = unit;

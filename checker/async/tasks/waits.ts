@@ -4,7 +4,7 @@
  *
  * No wait skips a timer, so one unit of a budget may last for several waits. The exception is a quiet interval: one without a ref, whose
  * rounds make no call, start no timer, draw no random number and change nothing that properties see. It keeps no execution alive, and each
- * wait is also tried as if it were not there.
+ * wait is also tried as if it were not there. The search skips most rounds in such a wait, so its finds are confirmed with all of them.
  */
 
 import { type AsyncLimit, LIMITS } from '../../language/spec/async-limits.ts';
@@ -59,6 +59,8 @@ export interface Lull {
   readonly origin: number;
   /** When a timer or a blocked request lets something continue, or Infinity. */
   readonly next: number;
+  /** The result of `horizonOf`, if the wait passes quiet intervals. */
+  readonly horizon?: number | undefined;
 }
 
 /** A unit of `lateStart`. It lasts from wait to wait, until one of the absent tasks or requests begins. */
@@ -75,8 +77,8 @@ export const mayStartLate = (lull: Lull, { left, unit }: Allowance<LateStart>): 
   lull.next > lull.now && (left > 0 || continues(unit, lull));
 
 /** The last moment of a lull at which no timer is due. */
-export const endOfLull = ({ now, origin, next }: Omit<Lull, 'absent'>): number =>
-  Math.min(next - 1, endOfMonthAfter(now, origin));
+export const endOfLull = ({ now, origin, next, horizon }: Omit<Lull, 'absent'>): number =>
+  Math.min(next - 1, endOfMonthAfter(now, origin), horizon ?? Infinity);
 
 /** The waits in a lull. A request that begins before an expiry or a timer may extend or restart it, so a wait can also end halfway there. */
 export function lateStartsIn(
@@ -84,12 +86,12 @@ export function lateStartsIn(
   { unit, left, onLimit }: Allowance<LateStart>,
   lifetimes: Lifetimes = {},
 ): readonly PossibleWait<LateStart>[] {
-  const { absent, now, origin, next } = lull;
+  const { absent, now, origin, next, horizon = Infinity } = lull;
   if (next <= now) return [];
   const isContinued = continues(unit, lull);
   const isExhausted = isContinued && unit.timers >= LIMITS.lateTimers.max && next < Infinity;
   if (isExhausted) onLimit(LIMITS.lateTimers);
-  const limit = next < Infinity ? next : endOfLull(lull);
+  const limit = next < horizon ? next : endOfLull(lull);
   const moments = momentsIn({ now, limit, timers: [next], ...lifetimes });
   const ends = [...new Set(lifetimes.expiries)].filter((end) => end > now);
   if (next === Infinity && ends.some((end) => end >= limit)) onLimit(LIMITS.lateStart);
@@ -161,13 +163,31 @@ export const isHousekeeping = ({ kind, hasRef }: PendingTimer): boolean =>
 export const quietRoundsWith = (maxSteps: number): number =>
   Math.max(LIMITS.quietRounds.max, maxSteps);
 
+/** The latest end of a wait that passes these intervals. It bounds the cost of running all their rounds. */
+export const horizonOf = (intervals: readonly PendingTimer[]): number =>
+  Math.min(
+    ...intervals.map(({ due, wait }) => due + Math.max(1, wait) * LIMITS.quietRounds.passed),
+  );
+
 /**
- * The times at which quiet intervals fire before a wait ends. The first rounds are on time, and one at the last moment stands for all others.
+ * The times at which quiet intervals fire before a wait ends: their first rounds, and the last round of each.
  * @param end Infinity to test the intervals. Their last round then comes after a month.
+ * @param skip makes each interval due at its last round
  */
-export function* roundsBefore(end: number, nextDue: () => number, rounds: number) {
-  for (let round = 0; round < rounds && nextDue() < end; round++) yield nextDue();
-  if (nextDue() < end) yield end < Infinity ? end - 1 : nextDue() + LIMITS.lateStart.least;
+export function* roundsBefore(
+  end: number,
+  nextDue: () => number,
+  rounds: number,
+  skip: () => void,
+) {
+  function* onTime() {
+    for (let round = 0; round < rounds && nextDue() < end; round++) yield nextDue();
+  }
+  yield* onTime();
+  if (end < Infinity) {
+    skip();
+    yield* onTime();
+  } else if (nextDue() < end) yield nextDue() + LIMITS.lateStart.least;
 }
 
 export type RacingTimer = Pick<PendingTimer, 'kind' | 'wait' | 'due' | 'rounds'>;

@@ -57,9 +57,15 @@ export const LIMITS = {
   ),
   quietRounds: limit(
     'rounds of intervals',
-    { max: 50 },
-    ({ max }) =>
-      `An interval without a ref counts as quiet if ${max} rounds and one after a month have no effect, and its later rounds are then skipped.`,
+    { max: 50, passed: 100_000 },
+    ({ max, passed }) =>
+      `An interval without a ref counts as quiet if ${max} rounds and one after a month have no effect. A wait then passes at most ${count(passed)} rounds, of which the search runs the first ${max} and the last.`,
+  ),
+  countedRounds: limit(
+    'long waits',
+    {},
+    () =>
+      'Once a violation or a witness has turned out to depend on skipped rounds of a quiet interval, the waits that skip rounds are left out.',
   ),
   slowTimers: limit(
     'slow calls',

@@ -77,8 +77,8 @@ test.each<Row>([
   ['a request comes after the last timer that it can pass', [14, 30], ticking(205), FAST],
   ['a lease in no recognisable form ends after ten heartbeats', [32, 244], hiddenLease, FAST],
   ['a task begins after the last timer', [12, 38], impatient, FAST, (log) => log.length > 1],
-  ['a late start passes a day of quiet rounds', [61, 175], sweeping(DAY), FAST, isChargedTwice],
-  ['a slow call passes quiet rounds', [53, 5], { outlastsTimeout }, { lateStart: 0 }],
+  ['a late start passes a day of quiet rounds', [63, 175], sweeping(DAY), FAST, isChargedTwice],
+  ['a slow call passes quiet rounds', [101, 5], { outlastsTimeout }, { lateStart: 0 }],
   [
     'an interval makes its first call in a late round',
     [44, 1],

@@ -109,6 +109,24 @@ export class Replayer {
     return locate?.();
   }
 
+  /** Whether the code does the same after each event of a log if no round of an interval is skipped. */
+  isSameWithAllRounds(log: EventLog): boolean {
+    const skipping = new ContinuedReplay(this.#program);
+    const whole = new ContinuedReplay({ ...this.#program, runsAllRounds: true });
+    const after = (run: ContinuedReplay, length: number) => {
+      const snapshot = run.replay({ ...log, events: log.events.slice(0, length) });
+      const dues = Array.from(snapshot.timers, ([id, { due }]) => `${id} at ${due}`).sort();
+      const withoutTimers = describeProcess({ ...snapshot, timers: new Map() });
+      return String([withoutTimers, dues, snapshot.draws, snapshot.hasReadClock]);
+    };
+    try {
+      return log.events.every((_, index) => after(skipping, index + 1) === after(whole, index + 1));
+    } finally {
+      skipping.discard();
+      whole.discard();
+    }
+  }
+
   #compute(log: EventLog): ProcessSnapshot {
     // One step may need hundreds of replays, if it bisects the course of a task.
     checkDeadline();
