@@ -20,9 +20,9 @@ test.each<[string, Program, Record<string, number>]>([
 });
 
 test.each<[keyof typeof READINGS, readonly number[]]>([
-  ['lifetimeInMemory', [4, 1]],
-  ['countedFromResponse', [10, 4]],
-  ['checkedBeforeSleep', [31, 10]],
+  ['lifetimeInMemory', [4, 82]],
+  ['countedFromResponse', [10, 98]],
+  ['checkedBeforeSleep', [31, 114]],
 ])('the correction of %s holds after %j', async (name, counts) => {
   const countWith = (isLive: boolean) =>
     countOfPass(specOfProgram(READINGS[name], { isFixed: true, isLive }));

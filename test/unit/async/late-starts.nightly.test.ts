@@ -88,6 +88,19 @@ describe.each(EXECUTORS)('the executions, with %s', (_, isLive) => {
   });
 });
 
+/** It stores the bug if time passes before each of its two requests. */
+const bothLate: Tasks = {
+  server({ store }) {
+    let [last, gaps] = [Date.now(), 0];
+    async function visit() {
+      if (Date.now() > last) gaps++;
+      last = Date.now();
+      await store.set('bug', gaps === 2);
+    }
+    return { ann: visit, bob: visit };
+  },
+};
+
 describe.each(EXECUTORS)('the setting, with %s', (_, isLive) => {
   const specOf = specsWith(isLive);
 
@@ -127,11 +140,12 @@ describe.each(EXECUTORS)('the setting, with %s', (_, isLive) => {
       variants,
       scopes: { only: { preemptions: 9, lateStart } },
     });
-    const before = [specOf(ticking(206), set(1))];
-    const { files } = await run(['check', '--all', '--update'], before);
+    const before = [specOf(bothLate, set(1))];
+    const { files, code } = await run(['check', '--all', '--update'], before);
+    expect(code).toBe(0);
     const replay = await run(['replay', 'counterexamples/store/later.json'], before, { files });
     expect(replay.out).toContain('confirmed');
-    const after = await run(['check', '--all'], [specOf(ticking(206), set())], { files });
+    const after = await run(['check', '--all'], [specOf(bothLate, set())], { files });
     expect(after.out).toContain('lateStart went from 1 to 0');
   });
 });
@@ -257,12 +271,12 @@ describe('broken programs with long searches', () => {
   };
 
   test.each<Row>([
-    ['a task that sleeps first begins days later', [59, 44], { ann: sleeper, bob: sleeper }, FAST],
-    ['so does a duplicate', [179, 43], { repeated }, { ...FAST, duplication: 1 }],
-    ['so does a restart', [125, 27], { repeated }, { ...FAST, ...RESTART }],
+    ['a task that sleeps first begins days later', [74, 153], { ann: sleeper, bob: sleeper }, FAST],
+    ['so does a duplicate', [179, 255], { repeated }, { ...FAST, duplication: 1 }],
+    ['so does a restart', [125, 194], { repeated }, { ...FAST, ...RESTART }],
     [
       'a request extends a lifetime, and another comes late too',
-      [2606, 138],
+      [2606, 325],
       { shop },
       { ...FAST, lateStart: 2 },
     ],

@@ -45,17 +45,17 @@ test("the line keeps the spec's faults, but not those of --set, and says what it
   expect(message()).toContain(`\n${line}\n`);
 });
 
-/** The client misses the job only if the worker begins after five polls, and is slow as well. */
+/** The client gives up only if it has to wait for both parts of the job. One slow call cannot delay both. */
 const tasks = {
   async client({ jobs }: { jobs: Pick<Counter, 'read'> }) {
-    for (let polls = 0; polls < 9; polls++) {
-      if (await jobs.read()) return 'done';
+    for (const parts of [0, 0, 0, 0, 1, 1, 1, 1]) {
+      if ((await jobs.read()) !== parts) return 'done';
       await sleep(1000);
     }
     return 'gave up';
   },
-  async worker({ jobs }: { jobs: Pick<Counter, 'read' | 'add'> }) {
-    await jobs.read();
+  async worker({ jobs }: { jobs: Pick<Counter, 'add'> }) {
+    await jobs.add();
     await jobs.add();
   },
 };
@@ -97,7 +97,7 @@ test('longestCall is a setting of faults, scopes and --set, and a lower one is a
     spec(model, {
       about: 'a job',
       scopes,
-      properties: [invariant('once', ({ jobs }) => jobs.count <= 1)],
+      properties: [invariant('two parts', ({ jobs }) => jobs.count <= 2)],
     });
   const [plain, limited] = [specWith({ only: {} }), specWith({ only: { longestCall: 500 } })];
   expect((await checkCommand(plain)).text).not.toContain('longestCall');

@@ -77,7 +77,7 @@ test('a late start ends at a date that the code compares with only after another
 });
 
 test('a bug needs a late start, a slow call and a preemption', async () => {
-  expect(await countUntilViolation(debouncedSaves)).toBe(12);
+  expect(await countUntilViolation(debouncedSaves)).toBe(14);
 });
 
 test('a late start without a timer is tried once a later execution reads the clock', async () => {

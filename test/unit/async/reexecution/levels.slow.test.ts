@@ -28,8 +28,8 @@ const unwrapped = (text: string) => text.replaceAll(/\s+/g, ' ');
 
 describe('maxLevel', () => {
   test('bounds the preemptions and the waits together', async () => {
-    expect(await countOfPass(debouncedSaves, { maxLevel: 2 })).toBe(10);
-    expect(await countUntilViolation(debouncedSaves, { maxLevel: 3 })).toBe(12);
+    expect(await countOfPass(debouncedSaves, { maxLevel: 2 })).toBe(12);
+    expect(await countUntilViolation(debouncedSaves, { maxLevel: 3 })).toBe(14);
   });
 
   test('counts faults too', async () => {

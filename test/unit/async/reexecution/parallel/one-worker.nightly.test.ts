@@ -3,7 +3,8 @@ import { mkdtempSync, readFileSync, rmSync, writeFileSync } from 'node:fs';
 import { tmpdir } from 'node:os';
 import { join } from 'node:path';
 import fc from 'fast-check';
-import { describe, expect, onTestFinished, test } from 'vitest';
+import { describe, expect, onTestFinished, test, vi } from 'vitest';
+import { WaitSurvey } from '../../../../../checker/async/reexecution/search/wait-survey.ts';
 import { check } from '../../../../../checker/commands/library/check.ts';
 import {
   atEnd,
@@ -82,7 +83,24 @@ const modelOf = (a: Steps, b: Steps) =>
     tasks: { a: taskOf('a', a), b: taskOf('b', b) },
   });
 
+/** Counts the executions of surveys during the test. The search runs those itself. */
+function countSurveys() {
+  const surveys = { executions: 0 };
+  const { releaseWaits } = WaitSurvey.prototype;
+  const spy = vi.spyOn(WaitSurvey.prototype, 'releaseWaits');
+  spy.mockImplementation(function (this: WaitSurvey, isUndecided, admits) {
+    return releaseWaits.call(this, isUndecided, () => {
+      const isAdmitted = admits();
+      if (isAdmitted) surveys.executions++;
+      return isAdmitted;
+    });
+  });
+  onTestFinished(() => spy.mockRestore());
+  return surveys;
+}
+
 test('random programs have the result of one worker', async () => {
+  const surveys = countSurveys();
   let [all, filtered] = [0, 0];
   await fc.assert(
     fc.asyncProperty(programs, async ({ a, b, forbidden, set }) => {
@@ -94,11 +112,13 @@ test('random programs have the result of one worker', async () => {
           reachable('a fails', ({ a, bus }) => a.at === 'failed' && bus.order.length < 4),
         ],
       });
-      const options = { set: { ...set, maxSteps: 8 }, limits: { states: 100 } };
+      // The limit leaves room for executions with waits, which follow the survey.
+      const options = { set: { ...set, maxSteps: 8 }, limits: { states: 250 } };
+      surveys.executions = 0;
       const result = await searchWith(3, program, options);
+      all += result.states - surveys.executions;
       expect(comparable(result)).toEqual(comparable(await searchWith(0, program, options)));
       expect(result.threads?.obstacle).toBeUndefined();
-      all += result.states;
       for (const count of result.threads?.expansions ?? []) filtered += count;
     }),
     { numRuns: 40, endOnFailure: true },
