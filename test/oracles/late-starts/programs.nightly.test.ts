@@ -107,7 +107,9 @@ test.each([
   [false, 'HOLDS', []],
   [true, 'UNTESTED', ['task-cut-off']],
 ])('an endless interval ends with a verdict (live: %s)', async (isLive, expected, codes) => {
-  const { verdict, diagnostics } = await checkProgram(outbox(), { isFixed: true, isLive });
+  // Live executions never end by themselves, so a higher bound would only add rounds to each.
+  const set = isLive ? { maxSteps: 12 } : {};
+  const { verdict, diagnostics } = await checkProgram(outbox(), { isFixed: true, isLive, set });
   const doubts = diagnostics.filter(({ code }) => code.startsWith('task-'));
   expect([verdict, doubts.map(({ code }) => code)]).toEqual([expected, codes]);
   expect((await checkProgram(outbox(), { isFixed: false, isLive })).verdict).toBe('VIOLATED');

@@ -1,12 +1,14 @@
 import { test } from 'vitest';
 import { FakeRedis, inEveryOrder, spec } from '../../../checker/index.ts';
-import { hasNewSeed, runs } from '../../support/samples.ts';
+import { hasNewSeed, runs, SEED } from '../../support/samples.ts';
 import { expectExplored } from './explored.ts';
 import { PER_FAMILY } from './programs.ts';
 
 const about = 'recorded orders';
 
-// This search cannot end early, so the gate affords fewer programs.
+const SLICES = 20;
+
+// This search cannot end early, so the gate affords one program of each family, and a new seed chooses one slice of them.
 test('the recorded orders are explored with snapshots', { timeout: 1_800_000 }, () =>
   expectExplored(
     ({ task }) => {
@@ -17,7 +19,7 @@ test('the recorded orders are explored with snapshots', { timeout: 1_800_000 }, 
       });
       return spec(model, { about, properties: [] });
     },
-    hasNewSeed ? PER_FAMILY : 1,
+    (number) => (hasNewSeed ? number % SLICES === SEED % SLICES : number === 1),
   ),
 );
 
@@ -31,6 +33,6 @@ test('they are explored with a live fake', () =>
       });
       return spec(model, { about, properties: [untilFound] });
     },
-    runs(PER_FAMILY),
+    (number) => number <= runs(PER_FAMILY),
     { 'queues 25': ['012435'], 'blocked 24': ['012515'] },
   ));

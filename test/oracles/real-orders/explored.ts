@@ -19,15 +19,15 @@ const orderIsMissing = (isMissing: () => boolean) => atEnd('an order is missing'
 
 /**
  * Checks that a search explores each recorded order, with at most one pause.
- * @param perFamily how many programs of each family to try
+ * @param isChosen whether to try the program with this number in each family
  * @param knownMisses the recorded orders that this kind of search does not explore
  */
 export async function expectExplored(
   specOf: (search: Search) => Spec,
-  perFamily: number,
+  isChosen: (number: number) => boolean,
   knownMisses: Readonly<Record<string, readonly string[]>> = {},
 ): Promise<void> {
-  for (const { name, program } of PROGRAMS.filter(({ number }) => number <= perFamily)) {
+  for (const { name, program } of PROGRAMS.filter(({ number }) => isChosen(number))) {
     const open = new Set(RECORDED[name]);
     const subject = specOf({
       task: async (request) => void open.delete(await run(program, request)),

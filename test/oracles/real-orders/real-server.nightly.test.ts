@@ -3,7 +3,6 @@ import { afterAll, onTestFinished, test } from 'vitest';
 import { inEveryOrder, redis, spec } from '../../../checker/index.ts';
 import { endServers, missingRedis, redisServer } from '../../support/servers.ts';
 import { expectExplored } from './explored.ts';
-import { PER_FAMILY } from './programs.ts';
 
 afterAll(endServers);
 
@@ -18,7 +17,7 @@ test.skipIf(missingRedis)('the recorded orders are explored with a real server',
       const model = inEveryOrder({ name: 'server', world: { db: redis(url) }, tasks });
       return spec(model, { about: 'recorded orders', properties: [untilFound] });
     },
-    PER_FAMILY,
+    () => true,
     { 'blocked 24': ['012515'], 'blocked 33': ['02131545', '02113455'] },
   );
 });
