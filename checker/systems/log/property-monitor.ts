@@ -57,6 +57,8 @@ export class PropertyMonitor {
   checkedChanges = 0;
   /** Where the evaluation ended early, if a property was still undecided there. */
   stoppedAt: Ambiguity | undefined;
+  /** The earliest line that was not followed, because it does not match. */
+  mismatchLine: number | undefined;
   readonly #properties: readonly AnyProperty[];
   #work = 0;
   readonly #protocol: ProtocolInstance;
@@ -115,6 +117,13 @@ export class PropertyMonitor {
       this.results.set(name, { unchecked: `stopped at ${location}` });
     }
     this.#undecided.clear();
+  }
+
+  /** Records that the execution lacks this line and those that depend on it, any of which may violate a property that has held so far. */
+  stopAtMismatch(line: number, location: string): void {
+    this.mismatchLine = line;
+    for (const { name, kind } of this.#undecided)
+      if (!isWitness(kind)) this.results.set(name, { unchecked: `undecided from ${location} on` });
   }
 
   #evaluate(line: number, input: PredicateInput): void {

@@ -34,13 +34,24 @@ test('a log that differs: 1, with the file and the line, a diagram and a page', 
   expect(files.get('log.html')).toMatch(/two\.log:3.*<img /s);
 });
 
+test('after a mismatch, neither the terminal nor the page says that a property holds', async () => {
+  const wrong = RUN.slice(4).with(1, { ...RUN[5]!, phase: 'inside' });
+  const { out, files } = await compared(textOf(wrong), ' --report log.html');
+  for (const report of [out, files.get('log.html')]) {
+    expect(report).toContain('Properties, checked only before two.log:2\n');
+    expect(report).toContain('two clients are never inside: undecided from two.log:2 on');
+    expect(report).not.toContain('✓ holds');
+  }
+});
+
 test('--format json prints one object, with all figures', async () => {
   const wrong = RUN.slice(4).with(1, { ...RUN[5]!, phase: 'inside' });
   const { code, out } = await compared(textOf(wrong), ' --format json');
   expect(code).toBe(1);
   const { properties, version, ...figures } = JSON.parse(out);
   expect(properties).toContainEqual({
-    ...{ name: 'two clients are never inside', kind: 'invariant', status: 'holds' },
+    ...{ name: 'two clients are never inside', kind: 'invariant' },
+    ...{ status: 'not judged', reason: 'undecided from two.log:2 on' },
   });
   expect(version).toBe(packageVersion());
   expect(figures).toMatchInlineSnapshot(`

@@ -75,8 +75,8 @@ test('the report has the line, the fields that differ, and the steps that led th
       receive release  0 of 1      receive acquire       2      leave                 1
       ask                   2      receive granted       2
 
-    Properties, checked in every state of the log
-      ✓ holds       two clients are never inside
+    Properties, checked only before line 7
+      ? unchecked   two clients are never inside: undecided from line 7 on
       ? unchecked   who waits gets in: a finite log cannot decide it
 
     "
