@@ -93,7 +93,7 @@ export async function watch(programOf, args, extraPaths, isServer) {
 /** The process of the program; undefined if none runs. */
 let currentChild;
 
-/** The extra arguments for restarting a server on the port that it had. */
+/** The extra arguments for restarting a server with the port and the selection that it had. */
 let restartArgs = [];
 
 function startChild(program, isServer, restart) {
@@ -102,7 +102,8 @@ function startChild(program, isServer, restart) {
   const child = fork(fileURLToPath(new URL('child.mjs', import.meta.url)), { stdio: 'inherit' });
   child.send(program);
   child.on('message', ({ response }) => {
-    if (isServer && response !== undefined) restartArgs = ['--port', response, '--restarted'];
+    if (isServer && response !== undefined)
+      restartArgs = ['--port', response.port, '--restarted', response.restarted];
   });
   child.once('exit', (code) => {
     if (currentChild !== child) return;

@@ -1,7 +1,7 @@
 import { filterEntries } from '../../language/collections.ts';
 import { ignoringErrors, UsageError } from '../../language/errors.ts';
 import { requireStates } from '../../language/model/live-model.ts';
-import { configure } from '../../language/spec/configuration.ts';
+import { type Configuration, configure } from '../../language/spec/configuration.ts';
 import { settingsToRepeat } from '../../language/spec/effective-settings.ts';
 import { scopesOf } from '../../language/spec/scopes.ts';
 import { selectionOf } from '../../language/spec/selection.ts';
@@ -9,21 +9,29 @@ import type { Spec } from '../../language/spec/spec.ts';
 import { escapeInvisibleInLines } from '../../language/values/escape.ts';
 import { hashOf } from '../../language/values/hash.ts';
 import { uniqueBy } from '../../language/values/sort-by-key.ts';
+import { modulesOf } from '../../output/explorer/browser-specs.ts';
 import { explorerPage } from '../../output/explorer/html.ts';
 import type { FindResponse } from '../../output/explorer/page-data.ts';
-import { type ExplorerPath, emptyPath, pathFromText } from '../../output/explorer/path.ts';
+import {
+  type ExplorerPath,
+  emptyPath,
+  pathFromText,
+  pathToText,
+} from '../../output/explorer/path.ts';
 import { pathOfTrace } from '../../output/explorer/path-of-trace.ts';
 import { recordAll, recordPath } from '../../output/explorer/recording.ts';
 import { PathReplayer } from '../../output/explorer/replayed-path.ts';
-import { modulesOf } from '../../output/explorer/report-page.ts';
+import type { Respond } from '../../output/explorer/server.ts';
 import { locateHandlers } from '../../output/explorer/sources.ts';
 import { type CheckError, errorText } from '../../output/report/check-error.ts';
 import { commandLine, shellQuote } from '../../output/report/command-line.ts';
 import { RESULT_NOT_NEEDED } from '../../search/engine/result.ts';
 import { runInMacrotask } from '../../search/limits/macrotask.ts';
 import { noteAllVariables } from '../../search/purity/external-inputs.ts';
+import { isWitness } from '../../search/semantics/evaluate-predicate.ts';
 import { isLegacyAsyncTrace } from '../../search/trace/legacy-async-trace.ts';
 import { replayTrace } from '../../search/trace/replay.ts';
+import type { Trace } from '../../search/trace/trace.ts';
 import type { Io } from '../io/io.ts';
 import { EXIT, type ExitCode, exitCodeWithErrors, toCheckError } from './exit-code.ts';
 import { isFile, type LoadedSpecs, selectSpecs, specNamed } from './load-specs.ts';
@@ -65,13 +73,15 @@ export async function runExplore(
   const status = { subject: selectionKey, version: hashOf(explorerPage(bundle, data)), error };
   const page = explorerPage(bundle, { ...data, served: status });
   const find = oneAtATime((path, signal) => findTrace(path, specs, request, context, signal));
-  const address = await io.serve(async (path, query, closed) => {
+  const respond: Respond = async (path, query, closed) => {
     if (path === '/') return page;
     if (path === '/status') return JSON.stringify(status);
     if (path === '/record')
       return JSON.stringify((await runInMacrotask(() => recordPath(replayer, query))) ?? null);
     return path === '/find' ? JSON.stringify(await find(pathFromText(query), closed)) : undefined;
-  }, request.port);
+  };
+  const firstSelection = request.restarted ?? pathToText(emptyPath(data.start));
+  const address = await io.serve(respond, request.port, firstSelection);
   if (!request.restarted)
     io.out.write(`Exploring ${data.start.spec} at ${address}\nPress Ctrl-C to stop.\n`);
   else if (error === undefined) io.out.write(`Reloaded ${data.start.spec}.\n`);
@@ -109,15 +119,9 @@ function savedPath(
 ): ExplorerPath {
   const trace = readTrace(file, io.files);
   const spec = specNamed(specs, trace.spec);
-  const variant = trace.variant ?? undefined;
-  const differencesFrom = (scope: string | undefined) => {
-    const declared = ignoringErrors(() => settingsToRepeat(configure(spec, { variant, scope })));
-    return filterEntries(settingsToRepeat(trace), ([name, value]) => declared?.[name] !== value);
-  };
-  const scope = scopesOf(spec, true).find(
-    (name) => Object.keys(differencesFrom(name)).length === 0,
-  );
-  const configuration = configure(spec, { variant, scope, set: differencesFrom(scope) });
+  // After an edit of a parameter or a budget, the trace's old value would override the new one.
+  const edited = restarted && ignoringErrors(() => configure(spec, pathFromText(restarted)));
+  const configuration = edited || configurationOf(trace, spec);
   // A replay migrates a trace of an earlier format.
   const replayed = isLegacyAsyncTrace(trace, configuration) && replayTrace(trace, configuration);
   const path = pathOfTrace(configuration, replayed && 'trace' in replayed ? replayed.trace : trace);
@@ -127,6 +131,19 @@ function savedPath(
   throw new UsageError(
     `The trace in ${file} no longer matches the model. To see the differences, run ${commandLine('replay', shellQuote(file))}`,
   );
+}
+
+/** The scope that has the settings of a trace, or else the defaults with the overrides that give them. */
+function configurationOf(trace: Trace, spec: Spec): Configuration {
+  const variant = trace.variant ?? undefined;
+  const differencesFrom = (scope: string | undefined) => {
+    const declared = ignoringErrors(() => settingsToRepeat(configure(spec, { variant, scope })));
+    return filterEntries(settingsToRepeat(trace), ([name, value]) => declared?.[name] !== value);
+  };
+  const scope = scopesOf(spec, true).find(
+    (name) => Object.keys(differencesFrom(name)).length === 0,
+  );
+  return configure(spec, { variant, scope, set: differencesFrom(scope) });
 }
 
 /** Runs one search at a time. A search is cancelled by the next one, or when its page stops waiting for it. */
@@ -156,11 +173,13 @@ async function findTrace(
 ): Promise<FindResponse> {
   const { shows: propertyName = '' } = path;
   const spec = specNamed(specs, path.spec);
+  let verb = 'violates';
   for (const scope of new Set([path.scope, ...scopesOf(spec, false)])) {
     const configuration = configure(spec, { ...path, scope });
     const properties = configuration.properties.filter(
       (property) => property.name === propertyName,
     );
+    if (properties.some(({ kind }) => isWitness(kind))) verb = 'reaches';
     // The others still say which errors of tasks the spec expects.
     const unchecked = configuration.properties.filter((property) => !properties.includes(property));
     // A variant declares the search for its own violation. Other traces should be the shortest.
@@ -178,10 +197,10 @@ async function findTrace(
     if (found !== undefined) return { found };
     if (!result.complete)
       return {
-        none: `The search reached its limits without finding such a state: ${propertyName}`,
+        none: `The search stopped at its limits, and has found no execution that ${verb} "${propertyName}".`,
       };
   }
-  return { none: `No scope contains such a state: ${propertyName}` };
+  return { none: `No scope ${verb} "${propertyName}".` };
 }
 
 const rejectOnAbort = (signal: AbortSignal): Promise<never> =>

@@ -66,10 +66,12 @@ const reportWithoutScripts = (
 ${reportElement(text)}
 ${imageElements(diagrams)}</div>`;
 
-export const svgAddress = (svg: string): string => `data:image/svg+xml,${encodeURIComponent(svg)}`;
+/** A diagram shrinks to the width of the window. The checkbox, or a click on the diagram, enlarges it without a script. */
+export const diagramElement = (svg: string): string =>
+  `<label class="diagram"><input type="checkbox">Full size<img alt="The diagram of the trace" src="data:image/svg+xml,${encodeURIComponent(svg)}"></label>\n`;
 
 const imageElements = (diagrams: readonly string[]): string =>
-  diagrams.map((svg) => `<img alt="" src="${svgAddress(svg)}">\n`).join('');
+  diagrams.map(diagramElement).join('');
 
 const reportElement = (text: string): string =>
   `<pre class="report">${text.split('\n').map(escapeHtml).join('\n')}</pre>`;

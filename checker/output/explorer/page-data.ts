@@ -16,6 +16,8 @@ export interface PageData {
   readonly report?: Readonly<Record<'verdict' | 'headline' | 'text', string>> & {
     /** The result of each spec, with the worst first. */
     readonly specs: readonly SpecResult[];
+    /** The names of the specs that the page may run. Its modules can export others too. */
+    readonly runnable: readonly string[];
   };
   readonly sources: HandlerSources;
   /** The `placeholders` for `process.env`, which `explorerPage` adds. */
@@ -29,8 +31,12 @@ export interface SpecResult {
   readonly start: ExplorerPath;
   /** The verdict as reports write it, unless it is HOLDS. */
   readonly failure: string | undefined;
-  /** Whether the page opens on the text of the report, because no trace explains the verdict. */
+  /** Its section of the report. */
+  readonly text: string;
+  /** Whether the page opens on that section, because no trace explains the verdict. */
   readonly opensReport: boolean;
+  /** What the page shows with the section, instead of the explorer, if it turns out not to have the spec. */
+  readonly fallback?: { readonly reason: string; readonly diagrams: readonly string[] } | undefined;
 }
 
 /** The locations of handlers, by spec and name, and the contents of their files. */

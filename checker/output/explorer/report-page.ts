@@ -10,7 +10,8 @@ import { warningsOf } from '../../search/engine/diagnostic.ts';
 import { runInMacrotask } from '../../search/limits/macrotask.ts';
 import { type CheckReport, failureToShow } from '../report/outcome.ts';
 import { headlineRemarks, VERDICT_LABELS, verdictOf, warningCountText } from '../report/verdict.ts';
-import { type Bundle, explorerPage, textPage } from './html.ts';
+import { type BundleModules, bundleSpecs } from './browser-specs.ts';
+import { explorerPage, textPage } from './html.ts';
 import type { PageData, SpecResult } from './page-data.ts';
 import { type ExplorerPath, emptyPath } from './path.ts';
 import { pathOfTrace } from './path-of-trace.ts';
@@ -29,50 +30,59 @@ interface WholeCheck {
   readonly checks: readonly CheckedSpec[];
   /** The names of the specs and modules that have no verdict. */
   readonly unchecked: readonly string[];
-  /** Draws its traces as SVG. */
-  diagrams(): Promise<readonly string[]>;
+  /** The section of the report on a spec or a module. */
+  textOf(name: string): string;
+  /** Draws the traces of a spec as SVG. */
+  diagramsOf(name: string): Promise<readonly string[]>;
 }
 
 /**
- * The page opens on the spec that decides the verdict: on its counterexample, or else on its `normalRun`. If the models cannot run in a
- * browser, it has only the text and the diagrams.
+ * The page opens on the spec that decides the verdict: on its counterexample, or else on its `normalRun`. A spec that cannot run in a
+ * browser has only its text and its diagrams.
  * @param text the report, as the terminal shows it, with its checks in the order of `bySeverity`
  */
 export async function reportPage(
   whole: WholeCheck,
   text: string,
-  bundle: (modules: readonly string[]) => Promise<Bundle>,
+  bundle: BundleModules,
   read: ReadFile,
 ): Promise<string> {
   const outcomes = outcomesOf(whole);
-  const [headline, diagrams] = [headlineOf(outcomes), await whole.diagrams()];
-  const staticPage = async (title: string, ...notes: readonly string[]) => {
+  const headline = headlineOf(outcomes);
+  const diagrams = await Promise.all(outcomes.map(({ name }) => whole.diagramsOf(name)));
+  const staticPage = async (reasons: Iterable<string>) => {
+    const title = outcomes.find(({ check }) => check)?.name ?? LABELS['not checked'];
+    const notes = Array.from(new Set(reasons), (reason) => `This page has no explorer. ${reason}`);
     const paragraphs = [`Report: ${headline}`, ...notes, text];
-    return textPage((await bundle([])).style, title, paragraphs.join('\n\n'), diagrams);
+    return textPage((await bundle([])).style, title, paragraphs.join('\n\n'), diagrams.flat());
   };
-  const first = outcomes.findIndex(({ check }) => check !== undefined);
-  if (first < 0) return staticPage(LABELS['not checked']);
-  const specs = [...new Set(whole.checks.map((check) => check.spec))];
   try {
-    const live = specs.find(({ model }) => model.isLive);
-    if (live)
-      throw new ModelError(`The code of ${live.name} is re-executed, and stores no states.`);
-    const script = await bundle(modulesOf(specs));
-    const found = await runInMacrotask(() => whole.checks.flatMap(pathsOf));
-    const results = outcomes.map((outcome) => specResultOf(outcome, found));
+    const specs = [...new Set(whole.checks.map((check) => check.spec))];
+    const { script, runnable, obstacles } = await bundleSpecs(specs, bundle);
+    if (runnable.length === 0) return staticPage(obstacles.values());
+    const names = runnable.map(({ name }) => name);
+    const checks = whole.checks.filter(({ spec }) => names.includes(spec.name));
+    const found = await runInMacrotask(() => checks.flatMap(pathsOf));
+    const results = outcomes.map((outcome, index): SpecResult => {
+      const reason = outcome.check ? obstacles.get(outcome.name) : 'It could not be checked.';
+      return {
+        ...openingOf(outcome, found),
+        text: whole.textOf(outcome.name),
+        fallback: reason === undefined ? undefined : { reason, diagrams: diagrams[index]! },
+      };
+    });
     const paths = [...found, ...results.map(({ start }) => start)];
     const data: PageData = {
-      start: results[first]!.start,
+      start: results[0]!.start,
       found,
-      recordings: await runInMacrotask(() => recordAll(new PathReplayer(specs), paths)),
-      sources: await runInMacrotask(() => locateHandlers(specs, read)),
-      report: { verdict: outcomes[0]!.verdict, headline, text, specs: results },
+      recordings: await runInMacrotask(() => recordAll(new PathReplayer(runnable), paths)),
+      sources: await runInMacrotask(() => locateHandlers(runnable, read)),
+      report: { verdict: outcomes[0]!.verdict, headline, text, specs: results, runnable: names },
     };
-    return explorerPage(script, data, diagrams);
+    return explorerPage(script, data, diagrams.flat());
   } catch (error) {
     if (!(error instanceof ModelError)) throw error;
-    const reason = `This page has no explorer. ${redactText(error.message)}`;
-    return staticPage(outcomes[first]!.name, reason);
+    return staticPage([redactText(error.message)]);
   }
 }
 
@@ -120,10 +130,10 @@ function headlineOf(outcomes: readonly Outcome[]): string {
   return groups.join('; ') || LABELS.holds;
 }
 
-function specResultOf(
+function openingOf(
   { name, verdict, check }: Outcome,
   found: readonly ExplorerPath[],
-): SpecResult {
+): Pick<SpecResult, 'start' | 'failure' | 'opensReport'> {
   const pathTo = (property: string | undefined) =>
     found.find((path) => path.spec === name && path.shows === property);
   const counterexample = check && pathTo(failureToShow(check.report)?.name);
@@ -135,11 +145,6 @@ function specResultOf(
     opensReport: failure !== undefined && counterexample === undefined,
   };
 }
-
-/** The files that export some specs. */
-export const modulesOf = (specs: readonly Spec[]): readonly string[] => [
-  ...new Set(specs.flatMap(({ file }) => file ?? [])),
-];
 
 /** The explorer's paths to all violations and witnesses of a check. */
 const pathsOf = ({ spec, report }: CheckedSpec): readonly ExplorerPath[] =>

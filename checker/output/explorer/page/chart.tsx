@@ -50,6 +50,8 @@ export function Chart(props: PaneProps): JSX.Element {
     // What follows the last step, such as the end of a cycle, belongs to the verdict.
     if (currentStep === trace.steps.length)
       document.querySelector('.chart .steps')?.scrollIntoView({ block: 'end' });
+    // The initial state has no row.
+    else if (currentStep === 0) document.querySelector('.chart')?.scrollTo({ top: 0 });
     currentRef.current?.scrollIntoView({ block: 'nearest', inline: 'nearest' });
     // On a narrow screen this also scrolls the page, which opens with the violation at its top.
     if (!isMounted.current) scrollTo(0, 0);

@@ -27,7 +27,8 @@ export async function fetchRecording(key: string): Promise<void> {
 
 /**
  * Returns the `mismatch` that forbids showing the browser's run of a path. A saved page cannot compare a path of the user's own, so any
- * mismatch in its spec forbids that. `isPending` holds until the path that the page has opened with is compared.
+ * mismatch in its spec forbids that. `isPending` holds until the path that the page has opened with is compared, and `isAwaited`
+ * until the server has responded for the current one.
  * @param original the path with the steps that an edit has cut off, perhaps only in the browser
  */
 export function useComparison(
@@ -55,5 +56,7 @@ export function useComparison(
   return {
     mismatch: compared.find(({ departure }) => departure !== undefined),
     isPending: firstKeys.some((key) => !fetched.has(key)),
+    isRecorded: recordingOf(pathKey(path)) !== undefined,
+    isAwaited: missing.some((key) => !fetched.has(key)),
   };
 }

@@ -1,8 +1,8 @@
 /** The root component of the interactive explorer, in which the user steps through a model in the browser. It lays out the panes. */
 
 import type { ComponentType, JSX } from 'preact';
-import { useEffect, useErrorBoundary, useMemo, useState } from 'preact/hooks';
-import { thrownMessage } from '../../../language/errors.ts';
+import { useEffect, useErrorBoundary, useLayoutEffect, useMemo, useState } from 'preact/hooks';
+import { ignoringErrors, thrownMessage } from '../../../language/errors.ts';
 import type { Spec } from '../../../language/spec/spec.ts';
 import { isWitness } from '../../../search/semantics/evaluate-predicate.ts';
 import { markNeedlessFaults } from '../../../search/trace/needless-faults.ts';
@@ -13,15 +13,16 @@ import { describeFrames, shownFrames } from '../../display/storyboard-notes.ts';
 import { blockedToText } from '../../render/blocked-text.ts';
 import { describeVariant, numberingNote, verdictLine } from '../../render/heading.ts';
 import { frameHeading } from '../../render/storyboard-frames.ts';
-import type { PageData } from '../page-data.ts';
+import type { PageData, SpecResult } from '../page-data.ts';
 import { type ExplorerPath, emptyPath, stepTo } from '../path.ts';
 import { pathKey } from '../recording.ts';
 import type { PathReplayer, ReplayedPath } from '../replayed-path.ts';
 import { describeLostVerdict, traceOfPath } from '../trace-of-path.ts';
+import { cutBeforeException } from '../unconfirmed-exception.ts';
 import { usePathInUrl } from './address.ts';
 import { Chart } from './chart.tsx';
 import { Choices } from './choices.tsx';
-import { useComparison } from './comparison.ts';
+import { type Comparison, useComparison } from './comparison.ts';
 import { useKeys } from './keyboard.ts';
 import { useLiveReload, WAITING } from './live-reload.ts';
 import { ModelChoice } from './model-choice.tsx';
@@ -31,6 +32,7 @@ import { RecordedTrace } from './recorded-trace.tsx';
 import { SaveTrace } from './save-trace.tsx';
 import { useSearch } from './search.ts';
 import { session } from './session.ts';
+import { SpecSection } from './spec-section.tsx';
 import { InFlight, States } from './states.tsx';
 import { Steps } from './steps.tsx';
 import { Watches } from './watches.tsx';
@@ -42,33 +44,34 @@ interface Props {
 }
 
 export function Explorer({ replayer, specs, data }: Props): JSX.Element {
-  const { path, original, notice, setPath } = usePathInUrl(replayer, data.start);
+  const address = usePathInUrl(replayer, data.start);
   const results = data.report?.specs ?? [];
-  const [isReportOpen, setReportOpen] = useState(results[0]?.opensReport && location.hash === '');
+  const [isReportOpen, setReportOpen] = useState(false);
+  const [exploredSpec, setExploredSpec] = useState<string>();
+  // The browser's Back button can change the spec too.
+  useLayoutEffect(() => setReportOpen(false), [address.path.spec]);
   // The page must survive an exception in the model, so that it can reload when the user fixes it.
   const [error, retry] = useErrorBoundary();
   const navigate = (next: ExplorerPath) => {
     setReportOpen(false);
+    setExploredSpec(next.spec);
     retry();
-    setPath(next);
+    address.setPath(next);
   };
   const openSpec = (spec: string) => {
-    const chosen = results.find(({ start }) => start.spec === spec);
-    navigate(chosen?.start ?? emptyPath({ spec }));
-    setReportOpen(chosen?.opensReport);
+    navigate(results.find(({ start }) => start.spec === spec)?.start ?? emptyPath({ spec }));
+    setExploredSpec(undefined);
   };
   const reloadStatus = useLiveReload(data.served);
-  const { mismatch, isPending } = useComparison(replayer, data, path, original);
   const isOutdated = reloadStatus !== undefined && reloadStatus !== WAITING;
-  const isTrusted = mismatch === undefined && !isPending;
-  const run = () => (error ? thrownMessage(error) : replayer.replay(path));
-  const result = isTrusted ? run() : undefined;
+  const { mismatch, path, result } = useBrowserRun(replayer, data, address, error);
+  const section = sectionToShow(results, specs, path, exploredSpec);
   const replayed = typeof result === 'string' ? undefined : result;
-  const content = mismatch ? (
-    <RecordedTrace {...mismatch} path={path} navigate={navigate} data={data} />
-  ) : (
-    <BrowserRun result={result} notice={notice} path={path} navigate={navigate} data={data} />
-  );
+  const content = () => {
+    if (section) return <SpecSection {...section} explore={() => setExploredSpec(path.spec)} />;
+    if (mismatch) return <RecordedTrace {...mismatch} {...{ path, navigate, data }} />;
+    return <BrowserRun notice={address.notice} {...{ result, path, navigate, data }} />;
+  };
   return (
     <>
       <header>
@@ -83,14 +86,52 @@ export function Explorer({ replayer, specs, data }: Props): JSX.Element {
             Report: {data.report.headline}
           </button>
         )}
-        {isTrusted && <Steps path={path} navigate={navigate} />}
-        {replayed && !isOutdated && <SaveTrace replayed={replayed} path={path} />}
+        {result && !section && <Steps path={path} navigate={navigate} />}
+        {replayed && !section && !isOutdated && <SaveTrace replayed={replayed} path={path} />}
       </header>
       {isReportOpen && <pre class="report">{data.report?.text}</pre>}
       {reloadStatus && <p class={isOutdated ? 'message violated' : 'message'}>{reloadStatus}</p>}
-      {!isReportOpen && !isOutdated && content}
+      {!isReportOpen && !isOutdated && content()}
     </>
   );
+}
+
+/**
+ * Replays the path of the URL, as far as the browser's run can be trusted.
+ * @param error what the panes have thrown, if anything
+ */
+function useBrowserRun(
+  replayer: PathReplayer,
+  data: PageData,
+  { path, original }: Readonly<Record<'path' | 'original', ExplorerPath>>,
+  error: unknown,
+): Pick<RunProps, 'path' | 'result'> & { readonly mismatch?: Comparison | undefined } {
+  const { mismatch, isPending, isRecorded, isAwaited } = useComparison(
+    replayer,
+    data,
+    path,
+    original,
+  );
+  if (mismatch || isPending) return { mismatch, path, result: undefined };
+  const result = error ? thrownMessage(error) : replayer.replay(path);
+  if (typeof result === 'string' || isRecorded) return { path, result };
+  // The panes evaluate the same states, and report any error of that.
+  const cut = ignoringErrors(() => cutBeforeException(result, path, data.recordings));
+  if (cut === undefined) return { path, result };
+  return isAwaited ? { path, result: undefined } : { path: cut.path, result: cut.replayed };
+}
+
+/** The text that replaces the panes: for a spec that the page cannot run, and at first for one whose verdict no trace explains. */
+function sectionToShow(
+  results: readonly SpecResult[],
+  specs: readonly Spec[],
+  path: ExplorerPath,
+  exploredSpec: string | undefined,
+): Pick<SpecResult, 'text' | 'fallback'> | undefined {
+  const result = results.find(({ start }) => start.spec === path.spec);
+  if (result?.fallback && !specs.some(({ name }) => name === path.spec)) return result;
+  if (!result?.opensReport || exploredSpec === path.spec) return undefined;
+  return pathKey(path) === pathKey(result.start) ? { text: result.text } : undefined;
 }
 
 interface RunProps extends Navigation {
@@ -143,7 +184,7 @@ function Panes(props: PanesProps): JSX.Element {
       {!hasVerdict && <aside class="left">{choices}</aside>}
       <div class="workspace">
         <div class="run">
-          {problem && <p class="message">{problem}</p>}
+          {problem && <p class="message changed">{problem}</p>}
           {status && <p class="message changed">{status}</p>}
           {lostVerdict && <p class="message changed">{lostVerdict}</p>}
           {hasVerdict && <Verdict {...paneProps} />}

@@ -1,8 +1,9 @@
 /** The browser entry point of the explorer. The bundle calls `open` with the user's spec modules. */
 
 import { type ComponentChildren, options, render } from 'preact';
-import { ignoringErrors } from '../../../language/errors.ts';
+import { ignoringErrors, thrownMessage } from '../../../language/errors.ts';
 import { exportedSpecs } from '../../../language/spec/exported-specs.ts';
+import type { Spec } from '../../../language/spec/spec.ts';
 import { escapeInvisibleInLines } from '../../../language/values/escape.ts';
 import { supplyParameterNames } from '../../../search/trace/causes/overrides.ts';
 import type { PageData } from '../page-data.ts';
@@ -36,22 +37,30 @@ Object.assign(globalThis, {
 });
 
 /**
- * A module that throws while it loads, as one that uses `Buffer` does, never reaches `open`. A report then stays as it is without scripts,
- * and a served page shows the traces of its server.
+ * Shows the explorer for the specs that some modules export. A module may throw while it loads, as one that uses `Buffer` does. Its specs
+ * then show the traces from Node.js, unless a report has no other module, and stays as it is without scripts.
  */
-function showLoadFailure({ message }: ErrorEvent): void {
-  if (data.served) open({});
+export function open(loaders: Readonly<Record<string, () => object>>): void {
+  const modules: Record<string, object> = {};
+  let failure: string | undefined;
+  for (const [file, load] of Object.entries(loaders)) {
+    try {
+      modules[file] = load();
+    } catch (error) {
+      failure = thrownMessage(error);
+    }
+  }
+  const hasLoaded = failure === undefined || Object.keys(modules).length > 0;
+  if (hasLoaded || data.served) showExplorer(exportedSpecs(modules));
+  if (hasLoaded) return;
   const notice = document.createElement('p');
   notice.className = 'message violated';
-  notice.textContent = `This page has no explorer. The model cannot run in a browser: ${message}`;
+  notice.textContent = `This page has no explorer. The model cannot run in a browser: ${failure}`;
   document.querySelector('main header, main h1')?.after(notice);
 }
-addEventListener('error', showLoadFailure);
 
-/** Shows the explorer for the specs that some modules export. */
-export function open(modules: Readonly<Record<string, object>>): void {
-  removeEventListener('error', showLoadFailure);
-  const specs = exportedSpecs(modules);
+function showExplorer(exported: readonly Spec[]): void {
+  const specs = exported.filter(({ name }) => data.report?.runnable.includes(name) ?? true);
   for (const { name: spec, model } of specs)
     for (const [name, rule] of Object.entries(model.rules))
       supplyParameterNames(rule, data.sources.parameters?.[`${spec} ${name}`] ?? []);

@@ -29,10 +29,14 @@ export function Properties({ node, trace, path, data, canFind, find }: PaneProps
   const isNamed = (name: string) => name === trace.property.name && trace.property.reason !== '';
   // The steps that repeat forever violate a liveness property, whatever its predicate says in one state.
   const isInLoop = trace.loop !== undefined && path.taken >= trace.loop;
-  const evaluations = node.evaluations.map(
-    (status): PropertyStatus =>
-      isInLoop && isNamed(status.name) ? { ...status, result: 'violated' } : status,
+  // Beside a verdict such as INCONCLUSIVE, a tick would look like the result of the check.
+  const isUndecided = data.report?.specs.some(
+    ({ start, opensReport }) => start.spec === path.spec && opensReport,
   );
+  const evaluations = node.evaluations.map((status): PropertyStatus => {
+    if (isInLoop && isNamed(status.name)) return { ...status, result: 'violated' };
+    return isUndecided && status.result === 'holds' ? { ...status, result: 'true here' } : status;
+  });
   const named = evaluations.filter(({ name }) => isNamed(name));
   // The pane scrolls to this one.
   const current =
@@ -79,7 +83,7 @@ export function Properties({ node, trace, path, data, canFind, find }: PaneProps
   );
   return (
     <section class="properties" aria-label="Properties">
-      {list('Safety properties', safety)}
+      {list('Safety properties, in this state', safety)}
       {list('Witnesses', witnesses)}
       {list('Liveness properties', liveness)}
     </section>

@@ -4,9 +4,9 @@ import { MAX_DRAWN_STEPS } from '../../render/diagram.ts';
 import { diagramToSvg } from '../../render/diagram-svg.ts';
 import { traceToDiagram } from '../../render/trace-diagram.ts';
 import { traceToText } from '../../render/trace-text.ts';
-import { svgAddress } from '../html.ts';
 import type { PageData } from '../page-data.ts';
 import type { Comparison } from './comparison.ts';
+import { Enlargeable } from './enlargeable.tsx';
 import type { Navigation } from './pane-props.ts';
 import { useSearch } from './search.ts';
 
@@ -38,7 +38,7 @@ export function RecordedTrace(props: Props): JSX.Element {
       </nav>
       {status && <p class="message changed">{status}</p>}
       <pre class="report">{traceToText(trace)}</pre>
-      {diagram && <img alt="The diagram of the trace" src={svgAddress(diagram)} />}
+      {diagram && <Enlargeable svg={diagram} />}
     </div>
   );
 }

@@ -1,5 +1,7 @@
 import { get, type IncomingMessage } from 'node:http';
 import { expect, test } from 'vitest';
+import { behaviour, integer, invariant, spec, system } from '../../../../checker/index.ts';
+import type { PageData } from '../../../../checker/output/explorer/page-data.ts';
 import { type Respond, serve } from '../../../../checker/output/explorer/server.ts';
 import { run } from './fake-io.ts';
 import { smallSpecs } from './small-specs.ts';
@@ -32,7 +34,10 @@ test('it searches for violations and witnesses', async () => {
   });
   query.delete('variant');
   expect(await found(respond, String(query))).toEqual({
-    none: `No scope contains such a state: ${property}`,
+    none: `No scope violates "${property}".`,
+  });
+  expect(await found(await explored('explore vacuous'), 'spec=vacuous&shows=a+crowd')).toEqual({
+    none: 'No scope reaches "a crowd".',
   });
 });
 
@@ -44,6 +49,37 @@ test('it begins with a written counterexample', async () => {
   expect(page).toContain('"choices":[0,0],"taken":2,"shows":"at most one guest is inside"');
   files.set(file, (files.get(file) ?? '').replaceAll('enter', 'leave'));
   await expect(explored(`explore ${file}`, files)).rejects.toThrow('no longer matches the model');
+});
+
+test.each([
+  ['follows an edit of a default', [], {}],
+  ['keeps the overrides of its check', ['--set', 'limit=1'], { limit: '1' }],
+])('a saved trace %s', async (_, options, set) => {
+  const withLimit = (limit: number) => {
+    const counter = system({
+      name: 'counter',
+      parameters: { limit: integer(limit, { from: 1, to: 9 }) },
+      define: () => behaviour({ n: 0 }, { add: ({ n }) => n < 2 && { n: n + 1 } }),
+    });
+    return spec(counter, {
+      about: 'a counter',
+      properties: ({ limit }) => [invariant('small', ({ n }) => n < limit)],
+    });
+  };
+  const { files } = await run(['check', 'counter', ...options], [withLimit(2)]);
+  const file = [...files.keys()].find((path) => path.endsWith('.json'))!;
+  const start = (limit: number, ...more: string[]) =>
+    new Promise<[Respond, string]>((resolve) => {
+      const onServe = (...served: [Respond, string]) => resolve(served);
+      void run(['explore', file, ...more], [withLimit(limit)], { files, onServe });
+    });
+  const [, restarted] = await start(2);
+  const [respond, again] = await start(3, '--restarted', restarted);
+  const [, json = ''] = /json">(.*)<\/script>/.exec((await respond('/', '')) ?? '') ?? [];
+  const data: PageData = JSON.parse(json);
+  expect(data.start.set ?? {}).toEqual(set);
+  expect(data.start.shows).toBe('small');
+  expect(again).toBe(restarted);
 });
 
 test('the server rejects requests for another host name', async () => {

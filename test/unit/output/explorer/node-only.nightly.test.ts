@@ -2,7 +2,7 @@
 
 import { mkdtempSync, readFileSync, writeFileSync } from 'node:fs';
 import { join, resolve } from 'node:path';
-import type { Browser, Page } from 'playwright-core';
+import type { Browser, Page, Route } from 'playwright-core';
 import { afterAll, beforeAll, describe, expect, test, vi } from 'vitest';
 import { freePort } from '../../../support/servers.ts';
 import { folder, started } from '../../commands/cli/started.ts';
@@ -30,8 +30,8 @@ const sees = (text: string) => page.getByText(text).first().waitFor();
 const choose = (spec: string) => page.getByRole('combobox', { name: 'spec' }).selectOption(spec);
 const click = (name: string) => page.getByRole('button', { name, exact: true }).first().click();
 
-async function writeReport(file: string): Promise<string> {
-  await started(['pings.ts', 'shops.ts', '--workers', '1', '--report', file], 'check', ENV, here);
+async function writeReport(file: string, specs = ['pings.ts', 'shops.ts']): Promise<string> {
+  await started([...specs, '--workers', '1', '--report', file], 'check', ENV, here);
   return `file://${join(here, file)}`;
 }
 
@@ -120,18 +120,63 @@ inBrowser('a report', () => {
     await sees('Only the browser has run these steps');
   });
 
-  test('begins with the overall verdict without scripts', async () => {
+  test('does not take a step that only the browser cannot run for a violation', async () => {
+    await page.goto(`${address}#spec=portable`);
+    for (const key of '111') await page.keyboard.press(key);
+    await sees('The browser cannot run this step');
+    await isAt(page, 'step 2 of 2');
+    expect(await page.locator('.violated').count()).toBe(0);
+  });
+});
+
+inBrowser('that report without scripts', () => {
+  test('begins with the overall verdict', async () => {
     const plain = await browser.newPage({ javaScriptEnabled: false });
-    await plain.goto(address);
+    await plain.goto(`file://${join(here, 'report.html')}`);
     await expectFailuresFirst(plain);
     await plain.close();
   });
 
-  test('and so it does if a module cannot load', async () => {
+  test('has diagrams that can be enlarged in a narrow window', async () => {
+    const viewport = { width: 300, height: 600 };
+    const plain = await browser.newPage({ javaScriptEnabled: false, viewport });
+    await plain.goto(`file://${join(here, 'report.html')}`);
+    const diagram = plain.locator('img').first();
+    expect((await diagram.boundingBox())?.width).toBeCloseTo(300, 0);
+    await diagram.click();
+    expect((await diagram.boundingBox())?.width).toBeGreaterThan(400);
+    await plain.close();
+  });
+});
+
+inBrowser('a report with modules that need Node.js', () => {
+  test('shows only the specs that need a network or Node.js as text', async () => {
+    save('mixed.ts');
+    await page.goto(await writeReport('mixed.html', ['mixed.ts']));
+    await sees('This spec has no explorer. The model cannot run in a browser');
+    expect(await page.locator('.report').textContent()).toMatch(/^\s*hash: .*VIOLATED {2}hash/s);
+    expect(await page.locator('img').count()).toBe(1);
+    const options = await page.locator('header > label option').allTextContents();
+    expect(options).toEqual(['hash: VIOLATED', 'portable: VIOLATED', 'ping']);
+    await choose('ping');
+    await sees('The code of ping is re-executed');
+    await choose('portable');
+    await isAt(page, 'step 4 of 4');
+  });
+
+  test('keeps the explorer for the other modules if one cannot load', async () => {
     save('shops.ts', 'class Db', USES_BUFFER);
     await page.goto(await writeReport('unloadable.html'));
+    await expectRealTrace('argument');
+    await choose('pings');
+    await isAt(page, 'step 0 of 0');
+  });
+
+  test('stays as it is without scripts if no module can load', async () => {
+    await page.goto(await writeReport('static.html', ['shops.ts']));
     await sees('The model cannot run in a browser');
-    await expectFailuresFirst(page);
+    expect(await page.locator('h1').textContent()).toBe(HEADLINE);
+    expect(await page.locator('img').count()).toBe(8);
   });
 });
 
@@ -161,11 +206,24 @@ inBrowser('explore', () => {
     expect(await page.locator('.report').textContent()).toContain('The trace ends here.');
   });
 
+  test('shows no violation for a step that only the browser cannot run, while it waits for Node.js', async () => {
+    await page.goto(`${server.address}#spec=portable&walk=0.0`);
+    await isAt(page, 'step 2 of 2');
+    const held: Route[] = [];
+    await page.route(/record/, (route) => held.push(route), { times: 1 });
+    await page.keyboard.press('1');
+    await expect.poll(() => held, { timeout: 60_000 }).toHaveLength(1);
+    expect(await page.locator('.violated').count()).toBe(0);
+    await held[0]?.continue();
+    await sees(DIFFERS);
+    await choose('buffer');
+  });
+
   test('does not take an edit that only a browser rejects for a fix', async () => {
     await choose('portable');
     await click('sold once');
     await isAt(page, 'step 4 of 4');
-    save('shops.ts', '{ mayBuy: () => true }', "{ mayBuy: () => typeof Buffer === 'function' }");
+    save('shops.ts', 'mayBuy: () => true,', "mayBuy: () => typeof Buffer === 'function',");
     await expectRealTrace('portable');
   });
 

@@ -7,6 +7,8 @@ import {
   spec,
   system,
 } from '../../../../checker/index.ts';
+import { ModelError } from '../../../../checker/language/errors.ts';
+import type { PageData } from '../../../../checker/output/explorer/page-data.ts';
 import { type Outside, run } from '../../commands/cli/fake-io.ts';
 
 const counter = (name: string, end: number) =>
@@ -39,6 +41,8 @@ async function reportOf(line: string, outside: Outside = {}): Promise<string> {
   return files.get('a.html') ?? '';
 }
 
+const dataOf = (page = ''): PageData => JSON.parse(/json">(.*)<\/script>/.exec(page)?.[1] ?? '');
+
 test.each([
   ['holds', 'holds', /^HOLDS/, false],
   ['holds violated', 'violated', /^VIOLATED \(violated\)$/, false],
@@ -49,7 +53,7 @@ test.each([
     /^UNTESTED.* \(untested\); INCONCLUSIVE.* \(inconclusive\)$/,
     true,
   ],
-  ['holds broken', 'holds', /^NOT CHECKED \(broken\)$/, true],
+  ['holds broken', 'broken', /^NOT CHECKED \(broken\)$/, true],
   ['violated holds worse', 'violated', /^VIOLATED \(violated, worse\)$/, false],
   [
     'untested broken violated',
@@ -58,11 +62,39 @@ test.each([
     false,
   ],
 ])('the report of "%s" opens on the spec %s', async (line, first, headline, isOpen) => {
-  const [, data = ''] = /json">(.*)<\/script>/.exec(await reportOf(line)) ?? [];
-  const { start, report } = JSON.parse(data);
+  const { start, report } = dataOf(await reportOf(line));
   expect(start.spec).toBe(first);
-  expect(report.headline).toMatch(headline);
-  expect(report.specs[0].opensReport).toBe(isOpen);
+  expect(report?.headline).toMatch(headline);
+  expect(report?.specs[0]?.opensReport).toBe(isOpen);
+});
+
+test('each spec has its own section of the report', async () => {
+  const { report } = dataOf(await reportOf('violated inconclusive broken untested'));
+  const verdicts = report?.specs.map(({ text }) => text.match(/^ {2}[A-Z][A-Z ]+ {2}\w+/gm));
+  expect(verdicts).toEqual([
+    ['  VIOLATED  violated'],
+    ['  NOT CHECKED  broken'],
+    ['  UNTESTED  untested'],
+    ['  INCONCLUSIVE  inconclusive'],
+  ]);
+});
+
+test('a spec whose file needs Node.js has its text and diagram, and the others keep the explorer', async () => {
+  const bundle = async (modules: readonly string[]) => {
+    if (modules.some((file) => file !== 'plain.ts')) throw new ModelError('It imports node:fs.');
+    return { script: modules.join(), style: '' };
+  };
+  const modules = { 'node.ts': () => [SPECS.worse], 'plain.ts': () => [SPECS.violated] };
+  const args = 'check node.ts plain.ts --report a.html'.split(' ');
+  const files = new Map(Object.keys(modules).map((file) => [file, '']));
+  await run(args, modules, { bundle, files });
+  const { report, found } = dataOf(files.get('a.html'));
+  expect(report?.runnable).toEqual(['violated']);
+  expect(new Set(found.map((path) => path.spec))).toEqual(new Set(['violated']));
+  expect(report?.specs.map(({ fallback }) => fallback)).toEqual([
+    { reason: 'It imports node:fs.', diagrams: [expect.stringContaining('<svg')] },
+    undefined,
+  ]);
 });
 
 test('an old report does not survive a command that ends without a verdict', async () => {

@@ -1,9 +1,9 @@
 /** Uses one explorer and one browser as a user does, who also edits the models and writes reports. */
 
-import { mkdtempSync, readdirSync, readFileSync, writeFileSync } from 'node:fs';
+import { mkdirSync, mkdtempSync, readdirSync, readFileSync, writeFileSync } from 'node:fs';
 import { join, resolve } from 'node:path';
 import type { Browser, Page } from 'playwright-core';
-import { afterAll, afterEach, beforeAll, expect, test, vi } from 'vitest';
+import { afterAll, afterEach, beforeAll, expect, onTestFinished, test, vi } from 'vitest';
 import { freePort } from '../../../support/servers.ts';
 import { folder, started } from '../../commands/cli/started.ts';
 import { chromiumPath, isAt, isVisible, launched, served } from './browser.ts';
@@ -31,8 +31,8 @@ async function open(spec: string): Promise<void> {
   await isAt(page, 'step 0 of 0');
 }
 
-async function openReport(file: string): Promise<void> {
-  await started([file, '--workers', '1', '--report', 'report.html'], 'check', {}, here);
+async function openReport(...args: readonly string[]): Promise<void> {
+  await started([...args, '--workers', '1', '--report', 'report.html'], 'check', {}, here);
   await page.goto(`file://${here}/report.html`);
 }
 
@@ -281,3 +281,39 @@ inBrowser(
     expect((await page.locator('img').boundingBox())?.height).toBeGreaterThan(200);
   },
 );
+
+inBrowser('Home scrolls the chart of a long trace to its start', async () => {
+  await openReport('limits.ts', '--max-states', '100');
+  await isAt(page, 'step 60 of 60');
+  const scrollTop = () => page.locator('.chart').evaluate((chart) => chart.scrollTop);
+  await expect.poll(scrollTop, POLL).toBeGreaterThan(0);
+  await press('Home');
+  await expect.poll(scrollTop, POLL).toBe(0);
+});
+
+inBrowser('an unfinished spec opens on its own section, and its property has no tick', async () => {
+  await openReport('limits.ts', '--max-states', '100');
+  await page.getByRole('combobox', { name: 'spec' }).selectOption('unfinished');
+  await sees('INCONCLUSIVE  unfinished');
+  await page.reload();
+  expect(await page.locator('.report').textContent()).toMatch(/^\s*unfinished: (?!.*VIOLATED)/s);
+  await page.getByRole('button', { name: 'Step through the model' }).click();
+  await isAt(page, 'step 0 of 0');
+  expect(await texts('.properties li')).toEqual(['●under the limit']);
+  await page.goBack();
+  await isAt(page, 'step 60 of 60');
+});
+
+inBrowser('a saved trace follows the fix of a parameter, although no key was pressed', async () => {
+  mkdirSync(join(here, 'specs'));
+  save('limits.ts', '', '', 'specs/limits.ts');
+  await started(['tight', '--workers', '1'], 'check', {}, here);
+  const trace = 'counterexamples/tight/under-the-limit.json';
+  const own = await served([trace, '--port', String(await freePort())], here);
+  onTestFinished(own.end);
+  await page.goto(own.address);
+  await sees('Violated: under the limit');
+  save('limits.ts', "'tight', 2, 2", "'tight', 2, 3", 'specs/limits.ts');
+  await sees('The same steps no longer violate "under the limit"');
+  expect(await texts('.settings summary')).toEqual(['settings']);
+});

@@ -19,12 +19,15 @@ interface Hooks {
   readonly mayBuy?: () => boolean | Promise<boolean>;
   readonly tag?: () => string;
   readonly limit?: () => number;
+  /** The result for a buyer who comes too late, which no counterexample has. */
+  readonly refusal?: () => string;
 }
 
-function shop(name: string, { mayBuy = () => true, tag = () => '', limit = () => 1 }: Hooks): Spec {
+function shop(name: string, hooks: Hooks): Spec {
+  const { mayBuy = () => true, tag = () => '', limit = () => 1, refusal = () => 'none' } = hooks;
   async function buy({ db }: { readonly db: Pick<Db, 'get' | 'set'> }) {
     const stock = await db.get(tag());
-    if (stock < 1 || !(await mayBuy())) return 'none';
+    if (stock < 1 || !(await mayBuy())) return refusal();
     await db.set(stock - 1);
     return 'ok';
   }
@@ -34,7 +37,10 @@ function shop(name: string, { mayBuy = () => true, tag = () => '', limit = () =>
   });
 }
 
-export const portable: Spec = shop('portable', { mayBuy: () => true });
+export const portable: Spec = shop('portable', {
+  mayBuy: () => true,
+  refusal: () => Buffer.from('none').toString(),
+});
 
 export const buffer: Spec = shop('buffer', { mayBuy: () => Buffer.byteLength('item') < 10 });
 
