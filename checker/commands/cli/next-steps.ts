@@ -23,7 +23,8 @@ export async function nextStepsFor(
   if (!isUnfinished || isPartial || isNearlyDone(result) || request.format === 'json') return [];
   const scope = buildScopes(spec, selectionOf(result))[0]!;
   const usesSymmetry = request.symmetry !== false;
+  const finishedScopes = searchesOf(combined).flatMap((one) => (one.complete ? one.scope : []));
   return runInMacrotask(() =>
-    describeNextSteps({ ...result, spec, scope, usesSymmetry, isOnlySpec }),
+    describeNextSteps({ ...result, spec, scope, usesSymmetry, isOnlySpec, finishedScopes }),
   );
 }

@@ -15,6 +15,8 @@ export interface UnfinishedScope extends StateProfile, Pick<Observations, 'actio
   readonly usesSymmetry: boolean;
   /** Whether the command checks no other spec, which might reject the same settings. */
   readonly isOnlySpec: boolean;
+  /** The scopes that the check has completed before. */
+  readonly finishedScopes?: readonly (string | undefined)[];
 }
 
 /** What to do and what that gives up, followed by any command. */
@@ -34,11 +36,11 @@ export const configureWith = (
     },
   );
 
-/** The command that repeats a search with options that replace one setting; none if no command selects just this spec. */
+/** The command that repeats a search, with any options that replace one setting; none if no command selects just this spec. */
 export function commandToRepeat(
   { spec, scope, usesSymmetry, isOnlySpec }: UnfinishedScope,
-  setting: string,
-  options: readonly string[],
+  setting = '',
+  options: readonly string[] = [],
 ): readonly string[] {
   if (!isOnlySpec && isNamedByFile(spec)) return [];
   const { [setting]: _, ...set } = scope.set ?? {};
