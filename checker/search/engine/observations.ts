@@ -32,6 +32,8 @@ export interface Observations extends DiagnosticEvidence {
   readonly hasOverflowed?: boolean | undefined;
   /** Whether a full channel has dropped a message in a network with a latency or late messages. */
   readonly hasExceededCapacity?: boolean | undefined;
+  /** Whether no property or bound has read `faults`, `isPaused` or `isCut`. Only a complete search by the fast engine reports it. */
+  readonly ignoresFaults?: boolean | undefined;
   /** The functions and properties whose purity was tested in only a sample of their calls. */
   readonly sampledCalls?: readonly string[];
   /** For async code with snapshotted fakes, sentences that say what a pass does not cover. */
@@ -78,6 +80,8 @@ const RULES: {
     ),
   hasOverflowed: (all) => all.some(({ hasOverflowed }) => hasOverflowed) || undefined,
   hasExceededCapacity: (all) => all.some((one) => one.hasExceededCapacity) || undefined,
+  ignoresFaults: (_, peers) =>
+    (peers.length > 0 && peers.every(({ ignoresFaults }) => ignoresFaults)) || undefined,
   sampledCalls: (all) => unionOf(all, ({ sampledCalls }) => sampledCalls),
   caveats(all) {
     const caveats = unionOf(all, (one) => one.caveats);

@@ -6,10 +6,12 @@ import { ReadTracker } from './read-tracker.ts';
 /**
  * Finds the parts of the state that a property reads at the end of a trace, so that reports and diagrams can focus on them:
  * `server-1.term`, or `client-2` for a whole local state.
+ * @param isOfAllCases whether to include the processes and pairs that play no part in a violation or a witness
  */
 export function readsOf(
   property: Property<Subject>,
   { state, before = state, step }: PredicateInput,
+  isOfAllCases = isLiveness(property.kind),
 ): readonly string[] {
   // A built-in predicate reads a history variable that only it understands.
   if (property.predicate.type === 'state' && property.predicate.isBuiltIn) return [];
@@ -28,7 +30,7 @@ export function readsOf(
   try {
     for (const predicate of predicatesOf(property))
       for (const { verdict } of casesOf(predicate, input)) {
-        if (isLiveness(property.kind)) continue;
+        if (isOfAllCases) continue;
         if ((verdict === true) === isWitness(property.kind)) break;
         // This process or pair plays no part.
         tracker.reset();

@@ -1,7 +1,7 @@
-/** The settings that add faults without being budgets: the kinds of partition, and the drift of clocks. */
+/** The settings that add faults without being budgets: a second crash, the kinds of partition, and the drift of clocks. */
 
 import type { Configuration } from '../../../language/spec/configuration.ts';
-import type { Partitions } from '../../../language/spec/faults.ts';
+import { isAmong, type Partitions } from '../../../language/spec/faults.ts';
 import type { SpecSettings } from '../../../language/spec/variant.ts';
 
 interface FaultSetting {
@@ -33,8 +33,26 @@ function partitionKind(kind: Exclude<Partitions, 'both'>): FaultSetting {
   };
 }
 
-/** By the name that a detailed report lists. `network: 'any'` includes them all. */
+/** Most bugs in recovery need it, because they damage what the next recovery reads. */
+export const SECOND_CRASH = 'crash=2';
+
+const rebootsIn = ({ environment: { budget } }: Configuration): number =>
+  Math.min(budget.crash, budget.restart);
+
+const secondCrash: FaultSetting = {
+  noun: 'a second crash',
+  set: { crash: 2, restart: 2 },
+  appliesTo: (scope) =>
+    rebootsIn(scope) > 0 &&
+    scope.model.processes.some(
+      ({ role, roleName }) => role.recover && isAmong(roleName, scope.environment.crashing),
+    ),
+  isAllowedIn: (scope) => rebootsIn(scope) > 1,
+};
+
+/** By the name that a detailed report lists. `network: 'any'` includes all but the second crash. */
 export const FAULT_SETTINGS: ReadonlyMap<string, FaultSetting> = new Map([
+  [SECOND_CRASH, secondCrash],
   ['partitions=symmetric', partitionKind('symmetric')],
   ['partitions=one-way', partitionKind('one-way')],
   ['partitions=single-link', partitionKind('single-link')],

@@ -56,6 +56,7 @@ export function readStatistics(
     hashBits: FINGERPRINT_BITS,
     hasKeyContaining: compiled.hasKeyContaining,
     hasOverflowed: compiled.protocol?.connections?.hasOverflowed,
+    ...(complete && compiled.protocol?.values.areFaultsRead === false && { ignoresFaults: true }),
     ...(hasDelays(configuration.environment) && {
       hasExceededCapacity: compiled.protocol?.values.inboxes.hasExceededCapacity,
     }),

@@ -271,7 +271,32 @@ test('a flag for errors that never changes is only a warning', async () => {
     about: 'no error',
     properties: [invariant('it never fails', ({ failed }) => !failed)],
   });
-  expect(await expectVerdict(subject, 'HOLDS')).toContain('[vacuous-property: it never fails]');
+  const text = await expectVerdict(subject, 'HOLDS');
+  expect(text).toContain('[vacuous-property: it never fails]');
+  expect(text).toContain('reads only values that never change, in failed.');
+});
+
+test('a correct fix is told which field never changes, and not that it could not have failed', async () => {
+  const { role, protocol, step } = vocabulary<never, 'leader'>();
+  const leader = role({
+    initial: () => ({ age: 0, inSync: 2 }),
+    actions: { wait: (me) => me.age < 2 && step({ ...me, age: me.age + 1 }) },
+  });
+  const roles = () => ({ leader: { count: 1, role: leader } });
+  const subject = spec(protocol({ name: 'replicas', roles }), {
+    about: 'healthy followers stay in sync',
+    properties: [
+      invariant(
+        'none is dropped',
+        each('leader', ({ inSync }) => inSync === 2),
+      ),
+    ],
+  });
+  const text = await expectVerdict(subject, 'HOLDS');
+  expect(text).toContain(
+    '"none is dropped" reads only values that never change, in leader.inSync.',
+  );
+  expect(text).not.toMatch(/vacuously|could not have violated/);
 });
 
 describe('in the library, a model', () => {

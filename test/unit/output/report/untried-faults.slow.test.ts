@@ -61,13 +61,13 @@ async function followAdvice(specs: SpecSource, ...args: readonly string[]) {
 test.each<[Spec['scopes'], string, string, number]>([
   [
     {},
-    'crash, restart, loss, duplication, partition, pause, diskLoss, tornWrite',
+    'crash, restart, loss, duplication, diskLoss, tornWrite',
     '--set crash=1 --set restart=1',
     0,
   ],
-  [{ calm: {}, rough: common }, 'diskLoss, partitions=one-way, tornWrite', '--set diskLoss=1', 0],
+  [{ calm: {}, rough: common }, 'diskLoss, tornWrite', '--set diskLoss=1', 0],
   [
-    { rough: { ...common, tornWrite: 0, diskLoss: 1 }, deep: { ...reboot, tornWrite: 1 } },
+    { rough: { ...common, synchronous: true, diskLoss: 1 }, deep: { ...reboot, tornWrite: 1 } },
     'partitions=one-way. Skipped: tornWrite, 1 deep scope (--all)',
     '--set partitions=both',
     0,
@@ -76,16 +76,11 @@ test.each<[Spec['scopes'], string, string, number]>([
   [{ any: { network: 'any', ...reboot, diskLoss: 1 } }, 'tornWrite', '--set tornWrite=1', 1],
   [
     { calm: {}, deep: { ...reboot, loss: 1 } },
-    'duplication, partition, pause, diskLoss, tornWrite. Skipped: crash, restart, loss, 1 deep scope (--all)',
+    'duplication, diskLoss, tornWrite. Skipped: crash, restart, loss, 1 deep scope (--all)',
     '--set duplication=1',
     0,
   ],
-  [
-    { final: { ...common, restart: 0 } },
-    'restart, diskLoss, partitions=one-way, tornWrite',
-    '--set restart=1',
-    0,
-  ],
+  [{ final: { ...common, restart: 0 } }, 'restart, diskLoss, tornWrite', '--set restart=1', 0],
 ])('the scopes %j leave out %s', async (scopes, faults, options, code) => {
   expect(await followAdvice([storeWith(scopes)], 'store')).toEqual([
     faults,
@@ -93,6 +88,52 @@ test.each<[Spec['scopes'], string, string, number]>([
     code,
   ]);
 });
+
+/** Its recovery replays a logged deposit, and forgets to clear the log. */
+const account = role({
+  initial: () => ({ isLogged: false, balance: 0 }),
+  durable: 'everything',
+  actions: { deposit: (me) => !me.isLogged && step({ ...me, isLogged: true }) },
+  recover: (me) => step({ ...me, balance: me.balance + Number(me.isLogged) }),
+});
+const accountModel = protocol({
+  name: 'account',
+  roles: () => ({ store: { count: 1, role: account } }),
+});
+const accountWith = (scopes: Spec['scopes']) =>
+  spec(accountModel, {
+    about: 'a deposit that recovery replays',
+    properties: [
+      invariant(
+        'it counts once',
+        each('store', ({ balance }) => balance < 2),
+      ),
+    ],
+    scopes,
+  });
+
+test.each<Spec['scopes']>([{ reboot }, { any: { network: 'any', ...reboot } }])(
+  'with recover and the scopes %j, a second crash comes first, and finds the bug',
+  async (scopes) => {
+    expect(await followAdvice([accountWith(scopes)], 'account')).toEqual([
+      'crash=2, diskLoss, tornWrite',
+      'account --set crash=2 --set restart=2',
+      1,
+    ]);
+    const { out } = await run(['check', 'account'], [accountWith(scopes)]);
+    expect(out).toContain('Not checked: a second crash, lost disks');
+  },
+);
+
+test.each<Spec['scopes']>([{ calm: {} }, { reboot, twice: { crash: 2, restart: 2 } }])(
+  'with the scopes %j, it is not named',
+  (scopes) => {
+    const subject = accountWith(scopes);
+    const { faults } = findUntriedFaults(subject, {}, configureScopes(subject), [], []);
+    expect(faults).toContain('diskLoss');
+    expect(faults).not.toContain('crash=2');
+  },
+);
 
 test('late messages are suggested only if a timer could notice them', async () => {
   const scopes = {
@@ -170,12 +211,12 @@ test('the command for a file must suit all of its specs', async () => {
     properties: [invariant('is small', ({ n }) => n < 2)],
   });
   expect(await followAdvice({ [file]: () => ({ subject }) }, file)).toEqual([
-    'diskLoss, partitions=one-way, tornWrite',
+    'diskLoss, tornWrite',
     'store.ts --set diskLoss=1',
     0,
   ]);
   expect(await followAdvice({ [file]: () => ({ subject, other }) }, file)).toEqual([
-    'diskLoss, partitions=one-way, tornWrite',
+    'diskLoss, tornWrite',
     undefined,
     undefined,
   ]);
@@ -214,7 +255,7 @@ test('JSON lists the faults after a pass only', async () => {
     );
     return JSON.parse(out).untriedFaults;
   };
-  expect(await faultsWith('diskLoss=1')).toEqual(['partitions=one-way', 'tornWrite']);
+  expect(await faultsWith('diskLoss=1')).toEqual(['tornWrite']);
   expect(await faultsWith('tornWrite=1')).toBeUndefined();
 });
 
@@ -264,7 +305,7 @@ test('drift is suggested for a model that reads clocks, where it breaks last-wri
     ],
   });
   const [faults] = await followAdvice([subject], 'timestamps');
-  expect(faults).toBe('crash, restart, loss, duplication, partition, pause, drift');
+  expect(faults).toBe('crash, restart, loss, duplication, drift');
   expect(await run(['check', 'timestamps', '--set=drift=1'], [subject])).toMatchObject({ code: 1 });
 });
 

@@ -98,9 +98,12 @@ test('a shortened checklist starts with the labelled properties, and keeps the m
   expect(text).toMatch(/field ✓ Last: p29 ✓ p0 .*\* . quiet .*✓ \d+ more properties/);
 });
 
-test('a checklist that is still too long counts the marked properties apart', async () => {
+test('a checklist that is still too long counts the marked properties too, in the same line', async () => {
   const [small, quiet] = misspelt.properties;
   const marked = Array.from({ length: 30 }, (_, index) => ({ ...quiet!, name: `q${index}` }));
-  const { text } = await check({ ...misspelt, properties: [small!, ...marked] });
-  expect(text).toMatch(/✓ small \* ✓ q0 \* ✓ 29 more properties .*\* Not checked with/);
+  const { text } = await check({
+    ...misspelt,
+    properties: [small!, ...marked, { ...small!, name: 'last' }],
+  });
+  expect(text).toMatch(/✓ small \* ✓ q0 ✓ 30 more properties \(29 with \*\).*\* Not checked with/);
 });

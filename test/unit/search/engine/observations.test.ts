@@ -84,6 +84,7 @@ const searches: fc.Arbitrary<Search> = fc.record({
   idleProcesses: names,
   hasOverflowed: fc.boolean(),
   hasExceededCapacity: fc.boolean(),
+  ignoresFaults: fc.boolean(),
   sampledCalls: names,
   coverage: fc.record({
     model: probes,

@@ -28,7 +28,7 @@ test.each([
 
 test.each([
   ['timers are named after processes', circuitBreakerSpec],
-  ['liveness and refinement need 6 to 120 permutations, not 2', twoPhaseCommitSpec],
+  ['with liveness or refinement, it would save no time for so few processes', twoPhaseCommitSpec],
 ])('states are not reduced where %s', (reason, spec) => {
   expect(why(spec)).toBe(reason);
 });

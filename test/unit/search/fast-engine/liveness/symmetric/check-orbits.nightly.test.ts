@@ -175,7 +175,7 @@ test.each<[string, Spec, string, string?]>([
     'the group is too large',
     specOf([someoneEnters], lockOf({}, processes('client', 6))),
     'holds',
-    'need 6 to 120 permutations, not 720',
+    'takes too long for so many processes',
   ],
 ])('symmetry changes no verdict if %s', async (_, one, statuses, whyUnreduced) => {
   const [plain, reduced] = [await search(one, { symmetry: false }), await search(one)];
