@@ -10,8 +10,8 @@ import {
   strong,
   vocabulary,
   weak,
-} from '../../../../checker/index.ts';
-import { checkCommand } from '../../commands/cli/fake-io.ts';
+} from '../../../../../checker/index.ts';
+import { checkCommand } from '../../../commands/cli/fake-io.ts';
 
 const { role, protocol, step, send } = vocabulary<{ kind: 'job' | 'done' }, 'boss' | 'worker'>();
 
