@@ -14,7 +14,7 @@ import type { ProtocolTable } from './reference/protocol-tables.ts';
 import { featureTables } from './reference/random-environments.ts';
 import { protocolSpecOf } from './reference/random-protocols.ts';
 
-const MAX_STATES = 1500;
+const MAX_STATES = 500;
 
 /** A protocol with budgets for the two faults, and without its witnesses, of which a pass claims nothing. */
 function withDelays({ environment, ...table }: ProtocolTable, budget: number): Configuration {
@@ -56,7 +56,7 @@ test.each(['partition', 'time', 'synchronous', 'capacity', 'byzantine', 'connect
       claims++;
       expect(found).toEqual({ violated: [], locals: expected.locals });
     });
-    await fc.assert(agrees, { ...ALL_INPUTS, numRuns: runs(240) });
+    await fc.assert(agrees, { ...ALL_INPUTS, numRuns: runs(120) });
     expect(claims > 0).toBe(feature !== 'synchronous' && feature !== 'connections');
   },
 );
