@@ -89,14 +89,16 @@ test.each<[Spec['scopes'], string, string, number]>([
   ]);
 });
 
+const alone = vocabulary<never, 'store'>();
+
 /** Its recovery replays a logged deposit, and forgets to clear the log. */
-const account = role({
+const account = alone.role({
   initial: () => ({ isLogged: false, balance: 0 }),
   durable: 'everything',
-  actions: { deposit: (me) => !me.isLogged && step({ ...me, isLogged: true }) },
-  recover: (me) => step({ ...me, balance: me.balance + Number(me.isLogged) }),
+  actions: { deposit: (me) => !me.isLogged && alone.step({ ...me, isLogged: true }) },
+  recover: (me) => alone.step({ ...me, balance: me.balance + Number(me.isLogged) }),
 });
-const accountModel = protocol({
+const accountModel = alone.protocol({
   name: 'account',
   roles: () => ({ store: { count: 1, role: account } }),
 });
