@@ -1,4 +1,5 @@
 import { expect, test } from 'vitest';
+import { passingText } from '../../../checker/async/tasks/time.ts';
 import { check } from '../../../checker/commands/library/check.ts';
 import { atEnd, inEveryOrder, invariant, spec } from '../../../checker/index.ts';
 
@@ -30,6 +31,10 @@ test.each([
     }),
   );
   expect(counterexample?.text).toContain('an immediate runs');
+});
+
+test('one millisecond is a singular', () => {
+  expect([1, 2, 60_001].map(passingText)).toEqual(['1 ms passes', '2 ms pass', '1 min 1 ms pass']);
 });
 
 const ping = (): unknown => setTimeout(ping, 25_000);
