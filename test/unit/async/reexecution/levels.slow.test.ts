@@ -46,6 +46,13 @@ describe('maxLevel', () => {
     expect((await checkCommand(workers({ faults: NO_WAITS }))).out).not.toContain('maxLevel');
   });
 
+  test('and the bound on preemptions restrict the same executions in a pass', async () => {
+    const { out } = await checkCommand(workers(), '--set=maxLevel=1', '--set=preemptions=0');
+    expect(unwrapped(out)).toContain(
+      'every interleaving with up to 0 preemptions, but only within executions with up to 1 preemption, wait or fault in total.',
+    );
+  });
+
   test('prunes the same steps in a parallel search', async () => {
     const resultWith = (filters: number) =>
       searchWith(filters, workers(), { set: { maxLevel: 1 } }).then(comparable);
