@@ -199,7 +199,11 @@ export class WaitSurvey {
     };
     this.#admitExecution();
     const steps = await this.#prober.run({
-      policy,
+      policy: {
+        isNew: () => true,
+        choose: (enabled, execution) =>
+          this.#schedules.isPastTimers(execution) ? undefined : policy.choose(enabled, execution),
+      },
       isRecorded: false,
       isUndecided: this.#isUndecided,
       mode: { isLogged: true, isSilent: true, sharing: this.#runner.sharing },
