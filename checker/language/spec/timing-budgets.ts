@@ -74,3 +74,6 @@ export const declaredFaults = (
       return budget === undefined || budget === usual ? [] : [[fault, budget]];
     }),
   );
+
+/** The action that reverses the order of random ids. Like a wait, it is a choice of Holds, and no step of the code. */
+export const ORDER_OF_IDS = 'order of ids';

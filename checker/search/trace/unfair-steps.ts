@@ -1,7 +1,7 @@
 import type { ModelInstance } from '../../language/model/instance.ts';
 import { type Fairness, strong, weak } from '../../language/property/fairness.ts';
 import { isFaultName } from '../../language/spec/faults.ts';
-import { isTimingBudget } from '../../language/spec/timing-budgets.ts';
+import { isTimingBudget, ORDER_OF_IDS } from '../../language/spec/timing-budgets.ts';
 import { isFault } from '../semantics/configured-system.ts';
 import { FairTerms } from '../semantics/fairness-class.ts';
 import type { Transition } from '../semantics/transition.ts';
@@ -29,10 +29,12 @@ export function findUnfairSteps(
   check: (fairness: Fairness) => readonly FairnessCheck[],
 ): readonly UnfairStep[] {
   const fairTerms = new FairTerms(model);
-  // The faults and the waits of async code are actions.
+  // The faults, the waits and the order of ids of async code are actions.
   const isInjected = (step: Transition) =>
     'isAsync' in model
-      ? isFaultName(actionOf(step)) || isTimingBudget(actionOf(step))
+      ? isFaultName(actionOf(step)) ||
+        isTimingBudget(actionOf(step)) ||
+        actionOf(step) === ORDER_OF_IDS
       : isFault(step);
   const steps = cycle
     .flatMap(({ enabled }) => enabled)
