@@ -20,7 +20,7 @@ function rejection(args: readonly string[], files: Readonly<Record<string, strin
   return stderr;
 }
 
-// The successful case installs packages, so `test/e2e/package/package.slow.test.ts` has it.
+// The successful case installs packages, so `test/e2e/package/packed-file.nightly.test.ts` has it.
 test.each([
   ['no folder', [], {}, 'Name one folder'],
   ['an option', ['--force'], {}, 'Name one folder'],
