@@ -8,6 +8,8 @@ export interface LoggedStep {
   /** The task in whose lane of the diagram it is drawn; undefined for the clock. */
   lane: string | undefined;
   text: string;
+  /** The virtual time at which it begins. */
+  readonly time: number;
   /** The state afterwards, if it was recorded. */
   state?: StateJson;
   /** If the task acts as a server, the request that takes the step, and whether that has more to do. */
@@ -31,9 +33,11 @@ export class StepLog {
   /** Whether several requests of a server continue in the present step, so that a consequence must name its own. */
   isInterleaved = false;
   readonly #isEnabled: boolean;
+  readonly #now: () => number;
 
-  constructor(isEnabled: boolean) {
+  constructor(isEnabled: boolean, now: () => number) {
     this.#isEnabled = isEnabled;
+    this.#now = now;
   }
 
   /** Adds a step and returns it. A task's first step replaces the line that only says that it begins. */
@@ -41,7 +45,7 @@ export class StepLog {
     if (!this.#isEnabled) return undefined;
     const last = this.lines.at(-1);
     if (last?.lane === lane && last?.text === BEGINS) this.lines.pop();
-    this.lines.push({ lane, text: text() });
+    this.lines.push({ lane, text: text(), time: this.#now() });
     return this.lines.at(-1);
   }
 
@@ -50,6 +54,6 @@ export class StepLog {
     if (!this.#isEnabled) return;
     const last = this.lines.at(-1);
     if (last?.lane === lane) last.text += `, ${text()}`;
-    else this.lines.push({ lane, text: text() });
+    else this.add(lane, text);
   }
 }

@@ -53,7 +53,18 @@ export interface LiveHooks {
   /** The code has sent a message to another thread or process, as `import()` does, and may wait for the reply. */
   noteMessage(): void;
   /** The in-memory network, if the tasks are its nodes. */
-  network(): { carries(url: string): boolean } | undefined;
+  network(): { carries(url: string): boolean; readonly citations: HistoryCitations } | undefined;
+}
+
+/** Formats some calls of a history, each with the steps that it spans: `steps 5–12`. */
+export type WordingOfCalls = (steps: readonly string[]) => string;
+
+/** Links the calls of a `recorder` to the steps of a trace. */
+export interface HistoryCitations {
+  /** A call begins or ends in the present step. */
+  note(call: object): void;
+  /** If the reason of a violation contains this text about some calls, the trace has the other wording in its place. */
+  cite(text: string, calls: readonly object[], wording: WordingOfCalls): void;
 }
 
 /** The options of `fetch` that cannot be read from its `Request`. */

@@ -14,7 +14,7 @@ import { runInMacrotask } from '../../search/limits/macrotask.ts';
 import { replaySchedule } from '../../search/replay-schedule.ts';
 import { replayTrace } from '../../search/trace/replay.ts';
 import { isSameSchedule } from '../../search/trace/same-schedule.ts';
-import { DATED_FORMAT } from '../../search/trace/start-date.ts';
+import { DATED_FORMAT, startDateOf } from '../../search/trace/start-date.ts';
 import type { Trace } from '../../search/trace/trace.ts';
 import type { Files } from '../io/files.ts';
 import { defaultPath, firstLineOf, type TextFile } from './counterexample-files.ts';
@@ -86,7 +86,7 @@ export function traceEquivalence(
  * committed trace therefore stays if the code confirms it, and its tasks take the same steps with the same settings as in the new one.
  */
 export async function traceToCommit(trace: Trace, spec: Spec, files: Files, signal: AbortSignal) {
-  if (trace.format !== DATED_FORMAT) return trace;
+  if (startDateOf(trace.schedule ?? []) === undefined) return trace;
   const text = ignoringErrors(() => files.read(`${defaultPath(trace)}.json`)) ?? '';
   const saved = ignoringErrors(() => traceFromJson(text));
   const isSame = saved?.format === DATED_FORMAT && withoutDates(saved) === withoutDates(trace);

@@ -13,6 +13,7 @@ export interface StepLine {
    * `rest` of a multicast equals such a message, but is still in flight. The other kinds are named after the members of `DisplayStep`.
    */
   readonly kind:
+    | 'time'
     | 'needless'
     | 'no effect'
     | 'read'
@@ -32,6 +33,7 @@ export function linesOf(step: DisplayStep): readonly StepLine[] {
   const lines = (kind: StepLine['kind'], texts: readonly string[]) =>
     texts.map((text) => ({ kind, text }));
   return [
+    ...lines('time', step.isLater ? [`at ${step.elapsed}`] : []),
     ...lines('needless', step.needlessNote ? [step.needlessNote] : []),
     ...lines('no effect', step.isIgnored ? ['no effect'] : []),
     ...lines('read', describeReads(step.sharedReads)),
@@ -50,7 +52,7 @@ export function briefLinesOf(step: DisplayStep): readonly StepLine[] {
   const lines = linesOf(step);
   const isOnlyReplying =
     step.received !== undefined &&
-    lines.every(({ kind }) => kind === 'needless' || MESSAGE_KINDS.includes(kind));
+    lines.every(({ kind }) => ['time', 'needless', ...MESSAGE_KINDS].includes(kind));
   return isOnlyReplying ? lines : lines.filter(({ kind }) => kind !== 'arrow' && kind !== 'rest');
 }
 

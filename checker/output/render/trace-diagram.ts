@@ -28,6 +28,7 @@ import {
   describeSettings,
   diagramTitle,
   omittedText,
+  timeLegend,
   traceHeadline,
   variantChanges,
   verdictLine,
@@ -132,12 +133,17 @@ function titleText(trace: Trace, width: number, scale: number): readonly Paragra
     ...correctRules(trace).map((text) => scaled(text, FRAME_TEXT)),
     scaled(describeSettings(trace).join(',  '), SMALL),
     ...(omissionNote === undefined ? [] : [scaled(omissionNote, SMALL)]),
+    ...timeLegend(displayStepsOf(trace)).map((text) => scaled(text, SMALL)),
   ];
 }
 
+/** The longest contradiction in a history fits, with its notes. */
+const MAX_REASON_LINES = 25;
+
 function verdictText(trace: Trace, width: number, scale: number): readonly Paragraph[] {
   const inner = width - 2 * PADDING;
-  const reason = reasonSummary(trace.property.reason).replaceAll('\n', ' ');
+  const reason = reasonSummary(trace.property.reason).split('\n');
+  if (reason.length > MAX_REASON_LINES) reason.splice(MAX_REASON_LINES, Infinity, '…');
   // The reason of a witness only lists the values that it read, and the spec's storyboard shows them better.
   const isTold = trace.property.shows === 'witness' && Boolean(trace.frames?.length);
   const fairness = describeFairness(trace);
@@ -146,7 +152,7 @@ function verdictText(trace: Trace, width: number, scale: number): readonly Parag
   const noteStyle = scaleFont(FAIRNESS, scale);
   return [
     wrapText(verdictLine(trace), scaleFont(style, scale), inner),
-    ...(isTold ? [] : [wrapText(reason, scaleFont(REASON, scale), inner)]),
+    ...(isTold ? [] : reason.map((line) => wrapText(line, scaleFont(REASON, scale), inner))),
     ...(trace.calls === undefined ? [] : [wrapText(LINEARIZATION_LEGEND, noteStyle, inner)]),
     ...(fairness === undefined ? [] : [wrapText(fairness, noteStyle, inner)]),
     ...advice.map((line) => wrapText(line.trim(), scaleFont(FRAME_TEXT, scale), inner)),

@@ -17,6 +17,16 @@ export function duration(seconds: number): string {
   return `${Math.floor(whole / 3600)} h ${Math.floor((whole % 3600) / 60)} min`;
 }
 
+/** A time as a stopwatch shows it: `0:00.25`, `20:02`, `1:00:00`, `31 d 2:00:00`. */
+export function stopwatch(milliseconds: number): string {
+  const minutes = Math.floor(milliseconds / 60_000);
+  const [hours, days] = [Math.floor(minutes / 60), Math.floor(minutes / 1440)];
+  const padded = (value: number) => `${value < 10 ? 0 : ''}${value}`;
+  const seconds = padded((milliseconds % 60_000) / 1000);
+  if (hours === 0) return `${minutes}:${seconds}`;
+  return `${days > 0 ? `${days} d ` : ''}${hours % 24}:${padded(minutes % 60)}:${seconds}`;
+}
+
 /** The rate per second; 0 if no time has passed. */
 export const perSecond = (value: number, seconds: number): number =>
   seconds > 0 ? Math.round(value / seconds) : 0;

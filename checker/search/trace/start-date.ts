@@ -5,7 +5,7 @@
 
 const ENTRY = /^date:(\d{4}-\d\d-\d\dT[\d:.]+Z)$/;
 
-/** A trace has this format if its schedule has a date. */
+/** A trace has this format if its schedule has a date, or its steps have times. */
 export const DATED_FORMAT = 'holds-trace/4';
 
 export const dateEntry = (date: number): string => `date:${new Date(date).toISOString()}`;

@@ -1,5 +1,7 @@
 /** The calls in a recorded history, and the validation of the sequential specification that they are checked against. */
 
+import { liveRuntime } from '../../async/runtime/live-context.ts';
+import type { Runtime } from '../../async/runtime/runtime.ts';
 import { ModelError } from '../../language/errors.ts';
 import { isSame, keyOf } from '../../language/linearizability/equality.ts';
 import { formatResult } from '../../language/linearizability/format-call.ts';
@@ -18,6 +20,9 @@ export interface RecordedCall<C extends Call = Call, Response = unknown>
   /** Calls with different keys operate on separate objects. */
   readonly key?: unknown;
 }
+
+/** Undefined unless the calls are those of the nodes of an in-memory network. */
+export const citations = () => liveRuntime<Runtime>()?.live?.network()?.citations;
 
 export const anObject = createdWith('a function such as register', 'name', 'initial', 'apply');
 

@@ -8,7 +8,7 @@ import type {
 } from '../../language/linearizability/sequential-object.ts';
 import { validateArguments } from '../../language/validators.ts';
 import { isIgnored, toPlainData } from './normalize-responses.ts';
-import { anObject, type RecordedCall } from './recorded-call.ts';
+import { anObject, citations, type RecordedCall } from './recorded-call.ts';
 
 /** The calls whose results the built-in specifications ignore. */
 type Update = 'write' | 'put' | 'remove' | 'add' | 'enqueue' | 'acquire' | 'release';
@@ -92,10 +92,12 @@ export function recorder<C extends Call, Response, State>(
       const invocation = keepingErrors(() => invoke(client, call));
       busyClients.add(client);
       calls.set(invocation.from, invocation);
+      citations()?.note(invocation.call);
       try {
         const result = await run();
         const answer = keepingErrors(() => responseOf(invocation.call, result));
         calls.set(invocation.from, { ...invocation, to: now++, answer });
+        citations()?.note(invocation.call);
         return result;
       } catch (error) {
         if (isRefusal(error)) calls.delete(invocation.from);

@@ -57,7 +57,8 @@ const BUGS: Readonly<Record<string, Bug>> = {
       '--property',
       'a recovered client has every event',
     ],
-    trace: /receives ‹40\{"pid".*announce begins, returns: early \d+ server db\.user\(\).*got \[\]/,
+    trace:
+      /receives ‹40\{"pid".*announce begins, returns:? early \d+ ([\d:.]+ )?server db\.user\(\).*got \[\]/,
     script: 'socket-io-plain.mjs',
     output: /middleware: emitted 0,1,2,3, got 0,1,3, recovered true/,
   },
@@ -74,7 +75,7 @@ const BUGS: Readonly<Record<string, Bug>> = {
   },
   'Hocuspocus ignores connect() right after disconnect()': {
     command: ['hocuspocus.mts'],
-    trace: /offline begins.* 2 tab online begins.*early/,
+    trace: /offline begins.* 2 ([\d:.]+ )?tab online begins.*early/,
     script: 'hocuspocus-plain.mjs',
     output: /After 500 ms: connected, with 0 .*After 0 ms: disconnected, with [1-9]/,
   },

@@ -29,7 +29,7 @@ export function storyOf(journal: Journal, { tasks }: Execution, first: StateJson
   );
   for (const line of lines)
     writer.add({ ...line, text: redactProse(line.text), state: withoutSecrets(line.state) });
-  const { steps, remedy } = writer;
+  const { steps, remedy, stepAt } = writer;
   const causes = tasks.flatMap(({ failures }) =>
     [...failures.values()].flatMap(({ error }) => {
       const { cause } = Object(error);
@@ -41,12 +41,13 @@ export function storyOf(journal: Journal, { tasks }: Execution, first: StateJson
     }),
   );
   const omitted = `${heartbeats} ${heartbeats === 1 ? 'round' : 'rounds'} of heartbeats or other timers without effect ${heartbeats === 1 ? 'is' : 'are'} not shown`;
+  const notes = [...journal.notes, ...new Set(causes)];
   return {
     processes,
     path: { initial, steps: steps.map(({ transition, state }) => ({ transition, state })) },
     messages: steps.map(({ transition: _, state: __, ...messages }) => messages),
     pending: heartbeats > 0 ? [{ task: '', text: omitted }] : [],
-    notes: [...journal.notes, ...new Set(causes)],
+    explain: (reason) => [journal.citations.reword(reason, stepAt), ...notes].join('\n'),
     remedy,
   };
 }
@@ -61,6 +62,7 @@ class StoryWriter {
   remedy: string | undefined;
   /** The number of the step that has sent each write. */
   readonly #sentAt = new Map<Message, number>();
+  readonly #numbers = new Map<number, number>();
   readonly #shorten: (text: string) => string;
   #state: StateJson;
 
@@ -70,10 +72,10 @@ class StoryWriter {
   }
 
   add(line: Line): void {
-    const { lane, received = [], transition, silent } = line;
+    const { lane, received = [], transition, silent, time } = line;
     const writes = received.filter(isArrow);
     for (const message of writes.slice(0, -1))
-      this.#push({ ...this.#arrival(message), mark: MERGED, state: this.#state, sent: [] });
+      this.#push({ ...this.#arrival(message), mark: MERGED, state: this.#state, sent: [], time });
     const last = writes.at(-1);
     const sent = line.sent.filter((message) => isArrow(message) && !message.isUnwanted);
     for (const message of sent) this.#sentAt.set(message, this.steps.length + 1);
@@ -83,12 +85,17 @@ class StoryWriter {
       ...(last ? this.#arrival(last) : { transition: transition ?? action(lane, textOf(line)) }),
       ...(remark && { mark: remark }),
       state: line.state,
+      time,
       sent: sent.map(this.#envelopeOf),
       ...(lost.length > 0 && { lost: lost.flatMap((message) => this.#loss(message)) }),
     });
+    this.#numbers.set(line.index, this.steps.length);
     if (silent.length > 0 || line.isMachineOff)
       this.remedy ??= silenceRemedy(this.steps.length, line);
   }
+
+  /** The number of the step for a line of the log; 0 if it has none. */
+  stepAt = (line: number): number => this.#numbers.get(line) ?? 0;
 
   #envelopeOf = ({ to, text }: Message) => ({ to, message: { kind: this.#shorten(text) } });
 

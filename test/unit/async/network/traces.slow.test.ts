@@ -43,14 +43,15 @@ test('a trace has the messages, the fault and the timer that matter, and no hear
   );
   expect(withoutLines(counterexample?.text)).toMatchInlineSnapshot(`
     "feed: 6 steps
+      Times are minutes and seconds since the set-up.
 
-       1  server  publish begins, returns
-       2          the connection between client and server breaks: loses ‹n› to client
-       3  client  finds its connection to server reset
-       4  server  finds its connection to client reset
-       5  client  a 1 s timer fires (FILE), dials server
-       6  client  is connected to server
-       …          7 rounds of heartbeats or other timers without effect are not shown
+       1  0:00  server  publish begins, returns
+       2                the connection between client and server breaks: loses ‹n› to client
+       3        client  finds its connection to server reset
+       4        server  finds its connection to client reset
+       5  0:01  client  a 1 s timer fires (FILE), dials server
+       6        client  is connected to server
+       …                7 rounds of heartbeats or other timers without effect are not shown
 
     Violated: the news arrive
       the condition is false with client {got []}
