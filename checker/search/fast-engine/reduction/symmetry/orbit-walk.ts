@@ -83,13 +83,17 @@ export class OrbitWalk {
   *#walk(orbit: Set<string>, keyOf: ImageKey): Iterable<number> {
     const permutations = this.#permutations;
     const queue = [0];
+    // Each generator leads to most permutations once, and the same permutation would repeat the same test.
+    const tested = new Set(queue);
     for (const reached of queue)
       for (const generator of permutations.fewestGenerators) {
         checkDeadline();
         if (this.budgetLeft <= 0 || orbit.size > MAX_KEYS) return this.#giveUp();
+        const next = permutations.compose(generator, reached);
+        if (tested.has(next)) continue;
+        tested.add(next);
         const { runs } = this.#calls;
         const { count } = internCounter;
-        const next = permutations.compose(generator, reached);
         yield next;
         const key = keyOf(next, permutations.inverseOf(next));
         if (!orbit.has(key)) queue.push(next);

@@ -25,7 +25,13 @@ test('a walk reaches every image of an input, and does not repeat an orbit', () 
   expect(imagesOf([0, 3])).toBe(6 * 5);
   expect(imagesOf([4, 1])).toBe(0);
   expect(imagesOf([2, 7])).toBe(6 * 2);
-  expect(imagesOf(ALL)).toBe(1_440);
+  // Only the identity maps all ids to themselves, and it needs no test.
+  expect(imagesOf(ALL)).toBe(1_439);
+});
+
+test('a walk tests each permutation once', () => {
+  const { walk } = walkWith(Infinity);
+  expect([...walk.permutationsAfter([], walk, String)]).toHaveLength(1_439);
 });
 
 test('the budget grows with the search, but a walk that has given up stays so', () => {
@@ -35,5 +41,5 @@ test('the budget grows with the search, but a walk that has given up stays so', 
   expect([early.imagesOf([0]), early.walk.hasGivenUp]).toEqual([0, true]);
   const late = walkWith(100);
   late.walk.keepUpWith(10_000);
-  expect([late.imagesOf(ALL), late.walk.hasGivenUp]).toEqual([1_440, false]);
+  expect([late.imagesOf(ALL), late.walk.hasGivenUp]).toEqual([1_439, false]);
 });
