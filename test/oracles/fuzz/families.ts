@@ -23,6 +23,7 @@ import { networks } from './families/networks.ts';
 import { numbers } from './families/numbers.ts';
 import { protocolLiveness } from './families/protocol-liveness.ts';
 import { protocols } from './families/protocols.ts';
+import { recursion } from './families/recursion.ts';
 import { refinement } from './families/refinement.ts';
 import { risingNumbers } from './families/rising-numbers.ts';
 import { risingProtocols } from './families/rising-protocols.ts';
@@ -54,6 +55,7 @@ export const FAMILIES: readonly Family[] = [
   { name: 'nested', draw: nested, weight: 3, trials: 5 },
   { name: 'tables', draw: tables, weight: 1, trials: 4 },
   { name: 'helpers', draw: helpers, weight: 2, trials: 3 },
+  { name: 'recursion', draw: recursion, weight: 1, trials: 3 },
   { name: 'structured-values', draw: structuredValues, weight: 1, trials: 3 },
   { name: 'symmetric', draw: symmetric, weight: 2, trials: 6 },
   { name: 'protocols', draw: protocols, weight: 6, trials: 6 },

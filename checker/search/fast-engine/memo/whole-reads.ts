@@ -32,7 +32,7 @@ export class WholeReads {
       : '';
     this.explain = () =>
       typeof speculation === 'function'
-        ? `It reads all of ${collection}, because Holds cannot rule out a side effect of ${describe(speculation())}.${remedy}`
+        ? `It reads all of ${collection}, because Holds cannot rule out a side effect or an endless computation in ${describe(speculation())}.${remedy}`
         : `It reads all of ${collection}, because of ${describe({ name: operation, location: locate() })}.${remedy}`;
   }
 }

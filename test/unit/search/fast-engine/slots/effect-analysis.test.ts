@@ -12,7 +12,14 @@ const Message = Record({ n: 0 });
 const rules = rulebook({ isEven: (n: number) => n % 2 === 0 });
 const TABLE = Map([[1, List([2])]]);
 const handlers: { readonly [name: string]: (n: number) => boolean } = { one: (n) => n > 1 };
-const double = (n: number): number => (n > 8 ? n : double(2 * n));
+const double = (n: number): number => 2 * n;
+const quadruple = (n: number): number => double(double(n));
+const grow = (n: number): number => (n > 8 ? n : grow(2 * n));
+const isEven = (n: number): boolean => n === 0 || isOdd(n - 1);
+const isOdd = (n: number): boolean => n !== 0 && isEven(n - 1);
+const recursiveHandlers: { readonly [name: string]: (n: number) => boolean } = {
+  one: (n) => n === 0 || recursiveHandlers[`${n}`]!(n - 1),
+};
 
 const seen = new globalThis.Set<number>();
 const noted: number[] = [];
@@ -51,7 +58,14 @@ const WITHOUT_EFFECTS: { readonly [name: string]: (state: State) => unknown } = 
   'methods of Immutable.js': ({ sent }) => sent.some((n) => sent.add(n + 1).size > 1),
   'records, values and rules': ({ sent }) =>
     sent.filter((n) => rules.isEven(Message(value({ n })).n)),
-  'constants and recursive helpers': ({ sent }) => sent.some((n) => TABLE.has(double(n))),
+  'constants and helpers': ({ sent }) => sent.some((n) => TABLE.has(quadruple(double(n)))),
+  'local helpers': ({ sent }) => {
+    const half = (n: number) => n / 2;
+    function quarter(n: number) {
+      return half(half(n));
+    }
+    return sent.some((n) => quarter(n) > 1);
+  },
   'a table of handlers': ({ sent }) => sent.some((n) => handlers[`${n}`]!(n)),
   'a push to a List of the state': ({ sent, logs }) => {
     const log = logs.get(0)!;
@@ -137,6 +151,28 @@ const WITH_EFFECTS: { readonly [name: string]: (state: State) => unknown } = {
       while (!sent.has(at)) at++;
       return at > 1;
     }),
+  'a recursive helper': ({ sent }) => sent.some((n) => grow(n) > 9),
+  'helpers that call each other': ({ sent }) => sent.some((n) => isEven(n)),
+  'a recursion through a table': ({ sent }) => sent.some((n) => recursiveHandlers[`${n}`]!(n)),
+  'a recursive local function': ({ sent }) => {
+    const down = (n: number): boolean => n === 0 || down(n - 1);
+    return sent.some((n) => down(n));
+  },
+  'local functions that call each other': ({ sent }) => {
+    function ping(n: number): boolean {
+      return n === 0 || pong(n - 1);
+    }
+    function pong(n: number): boolean {
+      return ping(n);
+    }
+    return sent.some((n) => ping(n));
+  },
+  'a recursion through an assignment': ({ sent }) => {
+    let down = (n: number): boolean => n === 0;
+    const next = (n: number) => down(n - 1);
+    down = (n) => n === 0 || next(n);
+    return sent.some((n) => down(n));
+  },
   'a native Set of the module': ({ sent }) => sent.some((n) => seen.add(n).size > 1),
   'a mutable collection': ({ sent }) => sent.some((n) => mutable.add(n).size > 1),
   'a helper': ({ sent }) => sent.some((n) => note(n) > 1),
@@ -164,6 +200,7 @@ test.each([
   ['an outer variable', '"count"'],
   ['a native Set of the module', '"seen"'],
   ['a loop that may not end', 'the while statement'],
+  ['a recursive local function', '"down"'],
 ])('the obstacle with %s is %s', (action, name) => {
   const speculation = speculationIn([WITH_EFFECTS[action]!]);
   expect(speculation !== 'allowed' && speculation().name).toBe(name);
