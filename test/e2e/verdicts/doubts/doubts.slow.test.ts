@@ -67,10 +67,12 @@ test('a warning also makes the check of one scope UNTESTED', async () => {
   await expectVerdict(subject, 'UNTESTED', { scope: 'one' });
 });
 
-test('a variable outside the state is UNTESTED in the library', async () => {
-  const { verdict, diagnostics } = await check(hiddenStateInTheLibrary);
-  expect(verdict).toBe('UNTESTED');
-  expect(diagnostics[0]).toMatchObject({ code: 'hidden-state', voidsPass: true });
+test('a variable outside the state is UNTESTED in the library, also once an earlier check has set it', async () => {
+  for (const _ of ['first', 'second']) {
+    const { verdict, diagnostics } = await check(hiddenStateInTheLibrary);
+    expect(verdict).toBe('UNTESTED');
+    expect(diagnostics[0]).toMatchObject({ code: 'hidden-state', voidsPass: true });
+  }
 });
 
 test.each([randomInTheLibrary, randomSavedAtLoad])(
