@@ -54,15 +54,25 @@ export const defaultPath = ({ spec, variant, property }: Trace): string =>
   pathOf(spec, variant ?? property.name);
 
 /**
- * The path for the files of a trace, without the extension. A spec outside the folder specs/ may have the name of another one, whose files
- * must not be overwritten: then the path also has the name of its file.
+ * Moves the path of a trace's files out of the folder of another spec. A spec outside the folder specs/ may have the name of another one:
+ * then the path also has the name of its file.
  */
-export function primaryPath(trace: Trace, files: Files): string {
-  const path = defaultPath(trace);
-  if (trace.module === undefined) return path;
-  const mark = `"module": ${JSON.stringify(trace.module)}`;
-  const isFree = ignoringErrors(() => files.read(`${path}.json`)?.includes(mark) ?? true);
-  return isFree ? path : inFolderOfModule(path, trace.module);
+export function ownPath(path: string, spec: Spec, files: Files): string {
+  const module = moduleOf(spec);
+  if (module === undefined) return path;
+  const folder = folderOf(spec.name);
+  const mark = `"module": ${JSON.stringify(module)}`;
+  const isFree = (file: string) => ignoringErrors(() => files.read(file)?.includes(mark) ?? true);
+  // The traces that `--all` records name no module.
+  const recorded = recordedPaths(spec).map((stem) => `${stem}.json`);
+  const others = files
+    .list(folder)
+    .map((name) => `${folder}/${name}`)
+    .filter((file) => file.endsWith('.json') && !recorded.includes(file));
+  const hasNamesake = files.sizeOf(`specs/${spec.name}.ts`) > 0;
+  return !hasNamesake && [`${path}.json`, ...others].every(isFree)
+    ? path
+    : inFolderOfModule(path, module);
 }
 
 /** A path at which a trace without the declared timing or faults of the network does not replace one that has them. */
@@ -76,7 +86,7 @@ export function besideDeclaredNetwork(path: string, { declared }: Trace, files: 
 
 /** The path for a violation that `--all` did not expect: that of a plain check, unless a recorded trace belongs there. */
 export function unexpectedPath(trace: Trace, spec: Spec, files: Files): string {
-  const path = primaryPath(trace, files);
+  const path = ownPath(defaultPath(trace), spec, files);
   return recordedPaths(spec).includes(path) ? inSubfolder(UNEXPECTED, path) : path;
 }
 

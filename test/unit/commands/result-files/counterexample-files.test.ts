@@ -4,7 +4,8 @@ import {
   folderOf,
   recordNameCollisions,
 } from '../../../../checker/commands/result-files/counterexample-files.ts';
-import { behaviour, spec, system } from '../../../../checker/index.ts';
+import { behaviour, invariant, spec, system } from '../../../../checker/index.ts';
+import { run } from '../cli/fake-io.ts';
 
 test.each([
   ['two clients are never inside', 'two-clients-are-never-inside'],
@@ -26,5 +27,27 @@ test('specs whose names differ only in case or punctuation have folders of their
     'counterexamples/side-door',
     'counterexamples/side-door-ac0dc19b',
     'counterexamples/window',
+  ]);
+});
+
+test.each([
+  ['counterexamples/gate/other.json', '{}', 'counterexamples/own-ts/gate'],
+  ['specs/gate.ts', 'export {};', 'counterexamples/own-ts/gate'],
+  ['counterexamples/gate/earlier.json', '{ "module": "own.ts" }', 'counterexamples/gate'],
+  ['counterexamples/gate/stuck.json', '{}', 'counterexamples/gate'],
+])('with %s of %s, a spec outside specs/ writes to %s', async (path, text, folder) => {
+  const model = system({
+    name: 'gate',
+    define: () => behaviour({ isOpen: false }, { open: () => ({ isOpen: true }) }),
+  });
+  const own = spec(model, {
+    about: '',
+    properties: [invariant('shut', ({ isOpen }) => !isOpen)],
+    variants: { stuck: { violates: 'shut' } },
+  });
+  const files = new Map([[path, text]]);
+  await run(['check', 'gate'], [{ ...own, file: 'own.ts' }], { files });
+  expect([...files.keys()].filter((file) => file.includes('shut.json'))).toEqual([
+    `${folder}/shut.json`,
   ]);
 });
