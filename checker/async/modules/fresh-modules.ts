@@ -8,7 +8,7 @@ import { ModelError } from '../../language/errors.ts';
 import type { SourceLocation } from '../../language/findings/source-location.ts';
 import { useSourceMapOf } from '../../language/findings/stack.ts';
 import { a, isObject, recordOf, validateArguments } from '../../language/validators.ts';
-import { abortOnModelError, runAsChecker } from '../runtime/runtime.ts';
+import { abortOnModelError, currentRuntime, runAsChecker } from '../runtime/runtime.ts';
 import { builtIn, shared } from '../runtime/shared.ts';
 import { FreshClasses } from './fresh-classes.ts';
 import { processGlobals } from './process-globals.ts';
@@ -37,6 +37,7 @@ type Instantiate = (replacements: Modules) => unknown;
  */
 export function freshModules<Exports>(url: URL, instead: Modules = {}): Exports {
   validateArguments('freshModules', FRESH_MODULES, { url, instead });
+  currentRuntime()?.process?.noteFreshModules();
   const names = Object.keys(instead);
   const key = [url.href, ...names].join('\n');
   const compile = () => abortOnModelError(() => runAsChecker(() => compileBundle(url, names)));

@@ -12,6 +12,8 @@ interface Origin {
 const isSame = (one: Origin, other: Origin | undefined): boolean =>
   one.task === other?.task && one.label === other.label;
 
+const never = (): Promise<never> => new Promise(() => {});
+
 export class LiveCallbacks {
   /** The errors that callbacks have thrown. A fake only passes these on. */
   readonly errors = new Set<unknown>();
@@ -29,9 +31,13 @@ export class LiveCallbacks {
       try {
         const result = callback();
         if (!(result instanceof Promise)) return result;
-        return result.then((value) => this.#pass(origin, value), this.#rethrow);
+        // As after a crash, the fake never learns how the callback of a node that has exited ends.
+        return result.then(
+          (value) => (origin.task.hasExited ? never() : this.#pass(origin, value)),
+          (error) => (origin.task.hasExited ? never() : this.#rethrow(error)),
+        );
       } catch (error) {
-        return this.#rethrow(error);
+        return origin.task.hasExited ? undefined : this.#rethrow(error);
       }
     });
   }

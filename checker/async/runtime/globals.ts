@@ -7,6 +7,7 @@ import {
 import { replaceRandomFunctions } from '../../language/sources/random-functions.ts';
 import { releaseStorages } from './async-context.ts';
 import { blockIo, replaceFetch } from './blocked-io.ts';
+import { replaceProcess } from './node-process.ts';
 import { isReplaced, replaceIn, replaceProperty } from './patch.ts';
 import { replaceProcessEvents, watchListeners } from './process-events.ts';
 import { builtIn, shared } from './shared.ts';
@@ -25,6 +26,7 @@ export function replaceSavedFunctions(): void {
   watchListeners();
   replaceFetch();
   watchSqlite();
+  replaceProcess();
   if (hasFakeTimers()) return;
   replaceTimers();
   replaceClockFunctions();

@@ -3,11 +3,13 @@
  * simulated process in which it occurs.
  */
 
+import type { AsyncLocalStorage } from 'node:async_hooks';
 import type { EventEmitter } from 'node:events';
+import { getOrCreate } from '../../language/collections.ts';
 import { callerLocation } from '../../language/findings/stack.ts';
 import { leaveFailedCallback } from './live-context.ts';
 import { replaceIn, wrapMethod } from './patch.ts';
-import { type Runtime, rejectUse } from './runtime.ts';
+import { ProcessExit, type Runtime, rejectUse } from './runtime.ts';
 import { builtIn, shared } from './shared.ts';
 
 const events = shared('holds.processEvents', () => ({
@@ -16,8 +18,8 @@ const events = shared('holds.processEvents', () => ({
   isWatching: false,
   /** Each simulated process has its own listeners. */
   emitters: new WeakMap<Runtime, EventEmitter>(),
-  /** The error whose listeners are running. */
-  handling: new WeakMap<Runtime, { readonly error: unknown }>(),
+  /** The error whose listeners are running, or have started the running code. */
+  handling: new WeakMap<Runtime, AsyncLocalStorage<{ readonly error: unknown }>>(),
 }));
 
 /** From now on, listeners that the user's code adds to the real process also apply to every simulated one. */
@@ -48,13 +50,10 @@ function emitterOf(runtime: Runtime): EventEmitter {
 
 /** Passes an error to the listeners of an event, and returns whether there were any. */
 function emitError(runtime: Runtime, event: string, error: unknown, detail: unknown): boolean {
-  if (builtIn === undefined) return false;
-  events.handling.set(runtime, { error });
-  try {
-    return emitterOf(runtime).emit(event, error, detail);
-  } finally {
-    events.handling.delete(runtime);
-  }
+  if (builtIn === undefined || emitterOf(runtime).listenerCount(event) === 0) return false;
+  const { AsyncLocalStorage: Storage } = builtIn('node:async_hooks');
+  const handling = getOrCreate(events.handling, runtime, () => new Storage());
+  return handling.run({ error }, () => emitterOf(runtime).emit(event, error, detail));
 }
 
 /** Treats an exception that nothing has caught as Node.js does: the process dies unless it has a listener, or if the listener throws. */
@@ -85,13 +84,25 @@ function emit(runtime: Runtime, event: unknown, ...args: readonly unknown[]): bo
   return true;
 }
 
-/** A listener that logs an error and exits lets the process die of that error. */
-function exit(runtime: Runtime): never {
-  const handled = events.handling.get(runtime);
-  if (handled === undefined) rejectUse('process.exit', 'Return or throw an error instead.');
-  runtime.uncaught(handled.error);
-  throw handled.error;
+/** A listener that logs an error and exits lets the process die of that error. Otherwise only a node may exit. */
+function exit(runtime: Runtime, code: unknown): never {
+  const handled = events.handling.get(runtime)?.getStore();
+  const listeners = emitterOf(runtime).listeners('exit');
+  // No listener may see the error that unwinds the code.
+  emitterOf(runtime).removeAllListeners();
+  if (handled) {
+    runtime.uncaught(handled.error);
+    throw handled.error;
+  }
+  if (runtime.process === undefined) rejectUse('process.exit', 'Return or throw an error instead.');
+  const error = new ProcessExit(Number(code ?? process.exitCode ?? 0));
+  for (const listener of listeners) listener.call(process, error.status);
+  process.exitCode = undefined;
+  runtime.process.exit(error);
+  throw error;
 }
+
+export const replaceExit = (): void => replaceIn(process, { exit });
 
 /** The id of a simulated process is invented, so it may be that of an unrelated program. */
 const kill = (): never =>
@@ -108,7 +119,7 @@ const LISTENER_METHODS = [
 /** Gives each simulated process its own events. */
 export function replaceProcessEvents(): void {
   if (builtIn === undefined) return;
-  replaceIn(process, { emit, exit, kill });
+  replaceIn(process, { emit, kill });
   // Jest gives a test a copy of `process`, but Node.js reports unhandled errors to the real one. A saved `kill` calls its `_kill`.
   replaceIn(builtIn('node:vm').runInThisContext('process'), { emit, _kill: kill });
   for (const name of LISTENER_METHODS)

@@ -34,6 +34,26 @@ export interface Runtime {
   uncaught(error: unknown): void;
   /** Present if the code is re-executed on the real event loop, where it may use files and sockets. */
   readonly live?: LiveHooks;
+  /** Present if the code belongs to a node of a network. */
+  readonly process?: NodeProcess | undefined;
+}
+
+/** The parts of a real process that each start of a node has for itself. */
+export interface NodeProcess {
+  readonly hostname: string;
+  env: NodeJS.ProcessEnv;
+  exit(exit: ProcessExit): void;
+  noteFreshModules(): void;
+}
+
+/** Unwinds the code of a node that has called `process.exit`, because that function must not return. */
+export class ProcessExit extends Error {
+  readonly status: number;
+
+  constructor(status: number) {
+    super(`exits with code ${status}`);
+    this.status = status;
+  }
 }
 
 /** The callbacks through which the runtime notifies the scheduler of re-executed code, which runs on the real event loop. */

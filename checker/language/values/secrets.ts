@@ -3,7 +3,7 @@
  * states of a search always keep the real values.
  */
 
-import { range } from '../collections.ts';
+import { getOrCreate, range } from '../collections.ts';
 import { ignoringErrors } from '../errors.ts';
 import { isObjectLiteral } from './malformed-values.ts';
 import { base64SpellingsOf, wholeBase64 } from './secret-base64.ts';
@@ -44,6 +44,9 @@ const variables = new Map<string, string | undefined>();
 
 /** The password in each variable whose value is a URL, by the name that stands for it: `CACHE_URL.password`. */
 const urlPasswords = new Map<string, string>();
+
+/** All values that each name stands for. The nodes of a network may give one variable different ones. */
+const hiddenValues = new Map<string, Set<string>>();
 
 /** The name of the variable for each spelling of a value that must be hidden, with the longest first. */
 let spellings = new Map<string, string>();
@@ -104,9 +107,11 @@ const inBase64 = (texts: readonly string[]): readonly string[] =>
 const runsOf = (text: string): readonly string[] =>
   range(0, text.length - MIN_PREFIX_LENGTH + 1).map((at) => text.slice(at, at + MIN_PREFIX_LENGTH));
 
-/** The shortest pieces by which a variable's value is recognised inside another string. */
-export function piecesOf(name: string): readonly string[] {
-  const value = valueNamed(name) ?? '';
+/** The shortest pieces by which a variable's values are recognised inside another string. */
+export const piecesOf = (name: string): readonly string[] =>
+  [...(hiddenValues.get(name) ?? [])].flatMap(piecesOfValue);
+
+function piecesOfValue(value: string): readonly string[] {
   const texts = spellingsOf(value, isRecognisable);
   return [
     ...[...new Set([...texts, ...inBase64(texts)])].flatMap(runsOf),
@@ -139,7 +144,9 @@ function hideUrlPassword(name: string, written: string, restOfUrl: string): void
 }
 
 function hide(name: string, value: string, isHidden: (text: string) => boolean): void {
-  if ([...publicNames].some((text) => text.includes(value))) return;
+  const values = getOrCreate(hiddenValues, name, () => new Set());
+  if (values.has(value) || [...publicNames].some((text) => text.includes(value))) return;
+  values.add(value);
   const texts = [...new Set(spellingsOf(value, isHidden))];
   // A trace shows a Buffer in hexadecimal.
   for (const text of [...new Set(inBase64(texts))].flatMap((encoded) => [encoded, hexOf(encoded)]))

@@ -1,6 +1,10 @@
-/** A node crashes. One step spends the budget, and questions follow: how its connections end, and what each of them loses. */
+/**
+ * A node crashes or exits. For a crash, one step spends the budget, and questions follow: how its connections end, and what each of them
+ * loses.
+ */
 
 import type { Task } from '../../reexecution/task.ts';
+import type { ProcessExit } from '../../runtime/runtime.ts';
 import type { End } from '../sockets/tcp.ts';
 import { canTear, isPassive, lose } from './breaks.ts';
 import type { Context } from './context.ts';
@@ -20,12 +24,34 @@ export function crashStep(context: Context, task: Task): Step {
   return { ...context.step(task.name, 'crash', take), budget: 'crash' };
 }
 
+/** A node calls `process.exit`. Its connections end at once, because its `catch` and `finally` blocks still run. */
+export function noteExit(context: Context, task: Task, exit: ProcessExit): void {
+  const { execution, search, phase } = context;
+  if (task.isDown) return;
+  execution.fakeSteps.noteCrash(task);
+  task.exit(exit, exit.status !== 0 && !isDisturbed(context));
+  stop(context, endsOf(context, task), 'exit');
+  context.outages.add(task.name);
+  // The others get their time to react, but an exit is no fault and so extends no deadline.
+  if (phase !== 'recovery' && search.settings.deadline === undefined) context.disturb();
+}
+
+/** The ledger has no entry for a restart, and learns of an extreme random number only after its step. */
+const isDisturbed = ({ ledger, execution }: Context): boolean =>
+  (['fault', 'deviation', 'draw'] as const).some((cost) => ledger.has(cost)) ||
+  execution.environment.draws.hasExtreme ||
+  execution.incarnations.length > execution.tasks.length;
+
+const endsOf = ({ network }: Context, { name }: Task): readonly End[] =>
+  network.ends.filter(
+    (end) => end.node === name && (end.isEstablished || network.dialled.includes(end)),
+  );
+
 /** Call it whenever a node has gone down. One that dies of an error exits in the ordinary way. */
 export function noteCrash(context: Context, task: Task): void {
   const { network, search } = context;
-  const ends = network.ends.filter(
-    (end) => end.node === task.name && (end.isEstablished || network.dialled.includes(end)),
-  );
+  if (task.hasExited) return;
+  const ends = endsOf(context, task);
   if (task.failures.get('')?.kind === 'uncaught') return void stop(context, ends, 'exit');
   const step = (mode: CrashMode) =>
     context.step(task.name, mode, () => {

@@ -143,6 +143,7 @@ export class SocketHandle extends Handle {
   bind6 = this.bind;
 
   connect(request: Request, address: string, port: number): number {
+    if (this.host.isGone) return statusOf('ECANCELED');
     if (this.end) return statusOf(this.end.isEstablished ? 'EISCONN' : 'EALREADY');
     this.#request = request;
     this.#attach(this.host.dial({ address: this.#localAddress, port: 0 }, { address, port }));

@@ -2,6 +2,7 @@ import fc from 'fast-check';
 import { expect, test } from 'vitest';
 import {
   noteVariable,
+  piecesOf,
   redactProse,
   redactText,
 } from '../../../../checker/language/values/secrets.ts';
@@ -56,4 +57,10 @@ test('secrets that are encoded together, or inside another one, are hidden as a 
   expect(redactText(`${base64(`a${key}`).slice(0, 14)}…`)).toBe('$CLIENT_KEY…');
   expect(redactText(Buffer.from(base64(`a${key}`)).toString('hex'))).toBe('$CLIENT_KEY');
   expect(redactText(JSON.stringify(`a\n${base64(key)}`))).toBe('"a\\n$CLIENT_KEY"');
+});
+
+test('a variable that differs between nodes has the pieces of all its values', () => {
+  noteVariable('NODE_KEY', 'Xk4vPq8ZtW2mLr');
+  noteVariable('NODE_KEY', 'Bn7cHd1YsJ5gFu');
+  expect(piecesOf('NODE_KEY')).toEqual(expect.arrayContaining(['Xk4vPq', 'Bn7cHd']));
 });
