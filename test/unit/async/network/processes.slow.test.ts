@@ -13,10 +13,13 @@ const QUICK = { preemptions: 0 };
 
 /** What the server has seen in the present execution. */
 let events: string[] = [];
+let connections = 0;
 
 function server() {
   events = [];
+  connections = 0;
   createServer((socket) => {
+    connections++;
     let text = '';
     socket.on('data', (bytes) => (text += bytes));
     socket.on('end', () => events.push(text)).on('error', () => events.push('reset'));
@@ -119,7 +122,7 @@ test('an exit fences a leader that has lost its lease', async () => {
     }).listen(80);
   };
   const worker = (fence: () => void) => () => {
-    const state = { leads: false, idle: ignore };
+    const state = { leads: false, ...(hostname() === 'a' && { idle: ignore }) };
     const renew = async () => {
       const signal = AbortSignal.timeout(2000);
       const holder = await fetch(`http://locks.invalid/${hostname()}`, { signal })
@@ -179,6 +182,7 @@ test.each<[string, (code: () => void) => unknown]>([
       about: 'a job that exits',
       properties: [
         atEnd('it ends in order', ({ job }) => job.at === 'down' && `${events}` === 'code 0'),
+        atEnd('it dials only once', () => connections === 1),
       ],
     },
   );
