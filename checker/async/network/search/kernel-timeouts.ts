@@ -1,12 +1,14 @@
-/** The operating system gives a connection up, because a dial, a write or a keep-alive gets no answer. */
+/** The operating system repeats a dial or a write that gets no answer, and gives a connection up if those or a keep-alive get none. */
 
 import type { Execution } from '../../reexecution/execution.ts';
-import type { Network } from '../sockets/network.ts';
+import type { Network, Unanswered } from '../sockets/network.ts';
 import type { End } from '../sockets/tcp.ts';
 import { durationText } from '../trace/duration.ts';
 import type { Journal } from '../trace/journal.ts';
-import type { Alarm } from './step.ts';
+import type { Alarm, Step } from './step.ts';
 import { QUIET } from './waits.ts';
+
+const BACKED_OFF = { remark: 'TCP has backed off' };
 
 export class KernelTimeouts {
   readonly #execution: Execution;
@@ -23,12 +25,32 @@ export class KernelTimeouts {
 
   /** A paused node learns of a timeout when it resumes. */
   get next(): Alarm | undefined {
-    let first: End | undefined;
+    let first: Alarm | undefined;
     for (const near of this.#network.dialled)
-      for (const end of near.isCut || near.isUnreachable ? [near, near.peer] : [])
-        if (end.timesOutAt < (first?.timesOutAt ?? Infinity) && !this.#taskOf(end)?.isPaused)
-          first = end;
-    return first && this.#alarm(first);
+      for (const end of [near, near.peer]) {
+        if (end.timesOutAt < (first?.due ?? Infinity) && !this.#taskOf(end)?.isPaused)
+          first = this.#alarm(end);
+        if (end.resendsAt < (first?.due ?? Infinity)) first = this.#resending(end);
+      }
+    return first;
+  }
+
+  /**
+   * The two extremes for the dials and writes that can go on: their next retransmission is due at once, or the last one has only just
+   * failed. A saved schedule has the second only if it says so.
+   */
+  resendings(waits: readonly Unanswered[]): readonly Step[] {
+    const take = () => {
+      for (const { end, since } of waits) end.backOff(since);
+      for (const { end } of new Map(waits.map((wait) => [kindOf(wait.end), wait])).values()) {
+        const time = durationText(Math.min(end.resendsAt, end.timesOutAt) - this.#network.time);
+        this.#journal.note(end.node, `resends nothing to ${end.peer.node} for ${time}`, BACKED_OFF);
+      }
+    };
+    return [
+      { tag: 'heal:resend:usual', isDefault: true, take() {} },
+      { tag: 'heal:resend:late', take },
+    ];
   }
 
   /** The ends whose dial or write waits for an answer. */
@@ -56,6 +78,16 @@ export class KernelTimeouts {
 
   #taskOf({ node }: End) {
     return this.#execution.tasks.find(({ name }) => name === node);
+  }
+
+  #resending(end: End): Alarm {
+    const { resendsAt: due } = end;
+    const { environment } = this.#execution;
+    const take = () => {
+      environment.time = Math.max(environment.time, due);
+      end.resend();
+    };
+    return { tag: 'timer:resend', due, round: { origin: () => `resend: ${kindOf(end)}` }, take };
   }
 
   #alarm(end: End): Alarm {
