@@ -1,5 +1,6 @@
 /** The operating system repeats a dial or a write that gets no answer, and gives a connection up if those or a keep-alive get none. */
 
+import { LIMITS } from '../../../language/spec/async-limits.ts';
 import type { Execution } from '../../reexecution/execution.ts';
 import type { Network, Unanswered } from '../sockets/network.ts';
 import type { End } from '../sockets/tcp.ts';
@@ -16,6 +17,8 @@ export class KernelTimeouts {
   readonly #journal: Journal;
   /** When each kind of dial or write first timed out, by `kindOf`. */
   readonly #firstAt = new Map<string, number>();
+  /** When the last keep-alive times out for which the end of the execution has waited. */
+  #awaitedAt: number | undefined;
 
   constructor(execution: Execution, network: Network, journal: Journal) {
     this.#execution = execution;
@@ -74,6 +77,19 @@ export class KernelTimeouts {
       (end) => Number(end.unansweredSince) <= quiet && !this.#firstAt.has(kindOf(end)),
     );
     return Math.max(quiet, ...awaited.map(({ timesOutAt }) => timesOutAt));
+  }
+
+  /**
+   * The time until which the nodes must run on from the end, to react to a keep-alive that is bound to time out. Beside other timers, a
+   * distant one would take too many steps.
+   * @param nextAlarm when anything happens next
+   */
+  outlastKeepAlive(nextAlarm = Infinity): number {
+    const { ends, time } = this.#network;
+    const due = Math.min(...ends.flatMap((end) => (end.isWaiting ? [] : end.timesOutAt)));
+    if (due < Infinity && due <= Math.max(nextAlarm, time + LIMITS.recovery.max))
+      this.#awaitedAt = due;
+    return this.#awaitedAt === undefined ? time : this.extend(this.#awaitedAt + QUIET);
   }
 
   #taskOf({ node }: End) {

@@ -6,7 +6,7 @@
 import type { Server, Socket } from 'node:net';
 import { rejectUse } from '../../runtime/runtime.ts';
 import { binding, findSymbol, statusOf } from './node-internals.ts';
-import type { Address, End, Timeouts } from './tcp.ts';
+import type { Address, End, KeepAlive, Timeouts } from './tcp.ts';
 
 /** The phases of the event loop in which callbacks of sockets run, apart from reads. */
 export type Phase = 'pending' | 'closing';
@@ -30,8 +30,9 @@ interface Request {
   oncomplete(status: number, ...rest: readonly unknown[]): void;
 }
 
-/** Linux's default, which applies if the code gives no delay. */
-const KEEP_ALIVE_SECONDS = 7200;
+/** The defaults of Linux, and what libuv sets instead if a keep-alive is turned on before the socket dials. */
+const LINUX_KEEP_ALIVE: KeepAlive = { delay: 7_200_000, probing: 9 * 75_000 };
+const EARLY_KEEP_ALIVE: KeepAlive = { delay: 60_000, probing: 10_000 };
 
 const stream = binding('stream_wrap');
 
@@ -86,7 +87,7 @@ export class SocketHandle extends Handle {
   onread: (buffer?: ArrayBufferLike) => Uint8Array | undefined = () => undefined;
   #isReading = false;
   #localAddress: string;
-  #keepAlive = Infinity;
+  #keepAlive = LINUX_KEEP_ALIVE;
   /** The buffer of the option `onread`. */
   #userBuffer: Uint8Array | undefined;
   /** The request to connect or to write that has not completed. */
@@ -174,9 +175,12 @@ export class SocketHandle extends Handle {
     return 0;
   }
 
-  setKeepAlive(isOn: boolean, seconds: number): number {
-    this.#keepAlive = isOn ? 1000 * (seconds || KEEP_ALIVE_SECONDS) : Infinity;
-    if (this.end) this.end.keepAlive = this.#keepAlive;
+  /** The times are in seconds. A value below 1 leaves all three as they were. Node.js repeats an early call once it is connected. */
+  setKeepAlive(isOn: boolean, delay: number, interval = 1, count = 10): number {
+    if (this.end === undefined) this.#keepAlive = isOn ? EARLY_KEEP_ALIVE : LINUX_KEEP_ALIVE;
+    else if (isOn && Math.min(delay, interval, count) >= 1)
+      this.#keepAlive = { delay: 1000 * delay, probing: 1000 * interval * count };
+    if (this.end) this.end.keepAlive = isOn ? this.#keepAlive : undefined;
     return 0;
   }
 
@@ -219,7 +223,6 @@ export class SocketHandle extends Handle {
 
   #attach(end: End): void {
     this.end = end;
-    end.keepAlive = this.#keepAlive;
     end.timeouts = this.timeouts;
     end.onComplete = (code) => {
       const complete = this.#takeRequest();

@@ -4,6 +4,7 @@
  */
 
 import type { Agent, ClientRequest } from 'node:http';
+import type { Socket } from 'node:net';
 import { getOrCreate } from '../../../language/collections.ts';
 import { transport } from '../../http/send.ts';
 import { limitOf, type RequestPhase, timeoutError } from '../../http/timeouts.ts';
@@ -17,6 +18,9 @@ const http = process.getBuiltinModule('node:http');
 /** The defaults of `fetch`, in milliseconds: for connecting, for a silent response, for an unused connection and before probes. */
 const FETCH = { connect: 10_000, response: 300_000, unused: 4000, keepAlive: 60_000 };
 
+/** If a server announces how long it keeps an unused connection, `fetch` closes that a margin earlier, and after `most` at the latest. */
+const HINT = { margin: 2000, most: 600_000 };
+
 export function replaceHttpClients(patches: ReplacedMethods, current: () => Machine): void {
   const suffixes = new WeakMap<Machine, string>();
   let count = 0;
@@ -28,8 +32,7 @@ export function replaceHttpClients(patches: ReplacedMethods, current: () => Mach
     return name;
   });
   const agents = new WeakMap<Machine, Agent>();
-  const createAgent = () =>
-    new http.Agent({ keepAlive: true, keepAliveMsecs: FETCH.keepAlive, timeout: FETCH.unused });
+  const createAgent = () => Object.assign(new http.Agent({ keepAlive: true }), { keepSocketAlive });
   patches.replace(transport, 'open', (_, args, original) => {
     const dispatch: Dispatch = Object(args[0]);
     const isPlain = new URL(dispatch.origin).protocol === 'http:';
@@ -37,6 +40,15 @@ export function replaceHttpClients(patches: ReplacedMethods, current: () => Mach
     return withDefaults(Object(original(dispatch, { ...Object(args[1]), agent })), dispatch);
   });
   patches.replace(transport, 'translate', (_, [error]) => translate(Object(error)));
+}
+
+/** Starts the timeout of a connection that has become unused, and returns whether the agent keeps it. */
+function keepSocketAlive(socket: Socket): boolean {
+  const header = Reflect.get(socket, '_httpMessage')?.res?.headers['keep-alive'];
+  const [, seconds] = /timeout=(\d+)/.exec(header ?? '') ?? [];
+  const time = seconds ? Math.min(1000 * Number(seconds) - HINT.margin, HINT.most) : FETCH.unused;
+  if (time > 0) socket.setTimeout(time);
+  return time > 0;
 }
 
 function forget(agent: Agent, name: string): void {
