@@ -195,6 +195,12 @@ export const LIMITS = {
     ({ max, latency }) =>
       `On a network, only ${max} hops in a row take no time, and each further one takes ${latency} ms.`,
   ),
+  equalHops: limit(
+    'endless exchanges',
+    { max: 1000, latency: SECOND },
+    ({ max, latency }) =>
+      `On a network, once ${count(max)} hops in a row have only repeated messages and changed no field, each further one takes up to ${span(latency)} while a request is unfinished or an atEnd has failed.`,
+  ),
   sharedTurns: limit(
     'orders of arrivals',
     { steps: 200 },

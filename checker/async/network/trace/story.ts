@@ -3,12 +3,15 @@
 import { mapValues } from '../../../language/collections.ts';
 import { joinNames } from '../../../language/values/format.ts';
 import { redactProse, redactServerData } from '../../../language/values/secrets.ts';
+import { count } from '../../../output/text/numbers.ts';
 import type { StateJson, Transition } from '../../../search/semantics/transition.ts';
 import type { Execution } from '../../reexecution/execution.ts';
 import type { Story } from '../../reexecution/network-hooks.ts';
 import { messageOf } from '../../tasks/status.ts';
-import { fold, type Line } from './folding.ts';
-import type { Journal, Message } from './journal.ts';
+import { stepsText } from './citations.ts';
+import { messageKey } from './cycles.ts';
+import { fold } from './folding.ts';
+import type { Journal, Line, Message } from './journal.ts';
 import { placeOf } from './place.ts';
 import { shortenerFor } from './shortening.ts';
 import { UPGRADED } from './wire-text.ts';
@@ -60,8 +63,8 @@ class StoryWriter {
   readonly steps: Step[] = [];
   /** For the first fault of which a node is not told. */
   remedy: string | undefined;
-  /** The number of the step that has sent each write. */
-  readonly #sentAt = new Map<Message, number>();
+  /** The number of the step that has sent each write. For one from an omitted cycle, its `messageKey` gives that of an equal write. */
+  readonly #sentAt = new Map<Message | string, number>();
   readonly #numbers = new Map<number, number>();
   readonly #shorten: (text: string) => string;
   #state: StateJson;
@@ -78,9 +81,15 @@ class StoryWriter {
       this.#push({ ...this.#arrival(message), mark: MERGED, state: this.#state, sent: [], time });
     const last = writes.at(-1);
     const sent = line.sent.filter((message) => isArrow(message) && !message.isUnwanted);
-    for (const message of sent) this.#sentAt.set(message, this.steps.length + 1);
+    const number = this.steps.length + 1;
+    this.#numbers.set(line.index, number);
+    for (const message of sent) this.#sentAt.set(message, number).set(messageKey(message), number);
     const lost = [...line.lost, ...sent.filter(({ isUndeliverable }) => isUndeliverable)];
-    const remark = remarkOn(line);
+    const steps = line.cycle && stepsText([this.stepAt(line.cycle.first), number]);
+    const remark = remarkOn(
+      line,
+      line.cycle && `${count(line.cycle.times)} repetitions of ${steps} are not shown`,
+    );
     this.#push({
       ...(last ? this.#arrival(last) : { transition: transition ?? action(lane, textOf(line)) }),
       ...(remark && { mark: remark }),
@@ -89,7 +98,6 @@ class StoryWriter {
       sent: sent.map(this.#envelopeOf),
       ...(lost.length > 0 && { lost: lost.flatMap((message) => this.#loss(message)) }),
     });
-    this.#numbers.set(line.index, this.steps.length);
     if (silent.length > 0 || line.isMachineOff)
       this.remedy ??= silenceRemedy(this.steps.length, line);
   }
@@ -98,6 +106,9 @@ class StoryWriter {
   stepAt = (line: number): number => this.#numbers.get(line) ?? 0;
 
   #envelopeOf = ({ to, text }: Message) => ({ to, message: { kind: this.#shorten(text) } });
+
+  #senderOf = (message: Message) =>
+    this.#sentAt.get(message) ?? this.#sentAt.get(messageKey(message));
 
   #push(step: Step): void {
     this.steps.push(step);
@@ -108,13 +119,13 @@ class StoryWriter {
     const { from, to: process } = message;
     return {
       transition: { kind: 'deliver', process, from, message: this.#envelopeOf(message).message },
-      sentAt: this.#sentAt.get(message) ?? 0,
+      sentAt: this.#senderOf(message) ?? 0,
     };
   }
 
   #loss(message: Message): NonNullable<Step['lost']> {
     const { from, isUndeliverable } = message;
-    const sentAt = this.#sentAt.get(message);
+    const sentAt = this.#senderOf(message);
     if (sentAt === undefined) return [];
     return [
       { ...this.#envelopeOf(message), from, sentAt, ...(isUndeliverable && { isUndeliverable }) },
@@ -154,7 +165,7 @@ function diallingIn({ sent }: Line): readonly string[] {
   return peers.size > 0 ? [`dials ${joinNames([...peers])}`] : [];
 }
 
-function remarkOn(line: Line): string {
+function remarkOn(line: Line, repetitions: string | undefined): string {
   const { received = [], framing, silent, remark, text, transition } = line;
   const last = received.findLast(isArrow);
   const isTextShown = last === undefined && transition === undefined;
@@ -167,6 +178,7 @@ function remarkOn(line: Line): string {
     silent.length > 0 && `${joinNames(silent)} ${silent.length > 1 ? 'are' : 'is'} not told`,
     ...(isTextShown ? [] : diallingIn(line)),
     !isTextShown && text.replace(/^(restarts)?(, )?/, ''),
+    repetitions,
   ]
     .filter(Boolean)
     .join(', ');

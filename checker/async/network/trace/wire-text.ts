@@ -75,20 +75,15 @@ export class WireText {
     return { size, text: length === 0 ? '' : this.#payload(bytes.subarray(start, start + length)) };
   }
 
-  /** RFC 6455, section 5.2. */
   #frame(bytes: Buffer): Part | undefined {
-    const [first = 0, second = 0] = bytes;
-    const lengthBytes = { 126: 2, 127: 8 }[second & 127] ?? 0;
-    const maskAt = 2 + lengthBytes;
-    const start = maskAt + (second & 128 ? 4 : 0);
-    if (bytes.length < start) return undefined;
-    const used = Math.min(lengthBytes, 6);
-    const size = start + (used === 0 ? second & 127 : bytes.readUIntBE(maskAt - used, used));
-    if (bytes.length < size) return undefined;
-    const mask = bytes.subarray(maskAt, start);
-    const payload = bytes.subarray(start, size).map((byte, index) => byte ^ (mask[index % 4] ?? 0));
-    const control = CONTROL_FRAMES[first & 15];
-    return { size, text: control ? `WebSocket ${control}` : this.#payload(Buffer.from(payload)) };
+    const frame = frameIn(bytes);
+    const control = CONTROL_FRAMES[bytes.readUInt8() & 15];
+    return (
+      frame && {
+        size: frame.size,
+        text: control ? `WebSocket ${control}` : this.#payload(frame.payload),
+      }
+    );
   }
 
   #payload(bytes: Buffer): Part['text'] {
@@ -104,6 +99,21 @@ export class WireText {
       throw new ModelError(`network.describe failed: ${thrownMessage(error)}`, { cause: error });
     }
   }
+}
+
+/** The WebSocket frame with which some bytes begin, unmasked: RFC 6455, section 5.2. */
+export function frameIn(bytes: Buffer): { size: number; payload: Buffer } | undefined {
+  const [, second = 0] = bytes;
+  const lengthBytes = { 126: 2, 127: 8 }[second & 127] ?? 0;
+  const maskAt = 2 + lengthBytes;
+  const start = maskAt + (second & 128 ? 4 : 0);
+  if (bytes.length < start) return undefined;
+  const used = Math.min(lengthBytes, 6);
+  const size = start + (used === 0 ? second & 127 : bytes.readUIntBE(maskAt - used, used));
+  if (bytes.length < size) return undefined;
+  const mask = bytes.subarray(maskAt, start);
+  const payload = bytes.subarray(start, size).map((byte, index) => byte ^ (mask[index % 4] ?? 0));
+  return { size, payload: Buffer.from(payload) };
 }
 
 interface Part {

@@ -24,6 +24,13 @@ export const checkNodes = (
   network: true | NetworkOptions = true,
 ) => check(specOf(tasks, holds, network), { set });
 
+/** Runs only the usual order, with an `atEnd` that holds or fails. */
+export const runOnce = (tasks: Tasks, holds: boolean, network: true | NetworkOptions = true) =>
+  check(
+    specOf(tasks, () => holds, network),
+    { schedule: ['writes:apart'] },
+  );
+
 export const specOf = (tasks: Tasks, holds: () => boolean, network: true | NetworkOptions = true) =>
   spec(inEveryOrder({ name: 'nodes', network, tasks }), {
     about: 'some nodes',
