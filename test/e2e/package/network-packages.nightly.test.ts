@@ -117,6 +117,20 @@ const BUGS: Readonly<Record<string, Bug>> = {
     script: 'automerge-silent-plain.mjs',
     output: /server \{"version":2\}, client \{"version":1\}/,
   },
+  '@hapi/nes stops reconnecting if a connection ends during hello': {
+    command: ['nes.mts'],
+    trace: /breaks.*dials server.*a delay.*WebSocket close.*client \{isConnected false\}/,
+    script: 'nes-plain.mjs',
+    output:
+      /One break: 2 connections, connected true.*Two breaks: 2 connections, connected false, willReconnect true/,
+  },
+  'Durable Streams resends a batch forever after seven idle days': {
+    command: ['durable-streams.mts'],
+    trace: /after a pause of \d+ days.*(HTTP 409 ‹Producer sequence gap›.*){3}requests 6, errors 0/,
+    script: 'durable-streams-plain.mjs',
+    output:
+      /6 idle days: flushed true, 1 requests.*8 idle days: flushed false, \d{2,} requests, 0 errors/,
+  },
 };
 
 describe.each(Object.entries(BUGS))('%s', (_, { command, trace, script, output }) => {
