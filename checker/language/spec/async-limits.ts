@@ -147,6 +147,12 @@ export const LIMITS = {
     10 * MINUTE,
     10_000,
   ),
+  stallMoments: limit(
+    'requests during faults',
+    { max: 20, percent: 10 },
+    ({ max, percent }) =>
+      `On a network, a request may begin at the first ${max} moments of each wait in a partition or a pause, and then at each one that is ${percent} % later than the last.`,
+  ),
   unfinishedRequest: networkWait(
     'waits',
     'an unfinished request is awaited',

@@ -9,6 +9,8 @@ import { sumOf } from '../../../language/collections.ts';
  * - `variation`: another framing.
  * - `turn`: the variation in which two segments arrive in one turn of the event loop.
  * - `reorder`: the request of another node first.
+ * - `moment`: a request begins during a stall, before the nodes are idle.
+ * - `row`: after that, another one begins without a wait.
  * - `fault`: a step that spends the budget of a fault, or follows from one.
  * - `harsh`: the choice that a fault is silent, or ends inside a write.
  * - `stall`: a partition or a pause begins.
@@ -20,6 +22,8 @@ export type Cost =
   | 'variation'
   | 'turn'
   | 'reorder'
+  | 'moment'
+  | 'row'
   | 'fault'
   | 'harsh'
   | 'stall';
@@ -51,10 +55,16 @@ const RULES: readonly ((tally: Tally, bound: number) => number)[] = [
   ({ deviation }) => deviation,
   // So does the extreme random number.
   ({ draw }) => Math.min(draw, 1),
-  // One more pays for all harsh choices, unless the bound is 0, and beside a fault for all variations and reordered requests. An early
-  // request pays for reordered ones too. So the declared order of the tasks decides neither the faults nor the orders of requests.
-  ({ harsh, fault, variation, reorder, early }, bound) =>
-    Math.max(Math.min(harsh, bound, 1), Math.min(fault, variation + (early ? 0 : reorder), 1)),
+  // One more pays for all harsh choices, unless the bound is 0, and beside a fault for all variations, reordered requests, and moments
+  // after the first. An early request pays for reordered ones too. So the declared order of the tasks decides neither the faults nor the
+  // orders of requests.
+  ({ harsh, fault, variation, reorder, early, moment }, bound) =>
+    Math.max(
+      Math.min(harsh, bound, 1),
+      Math.min(fault, variation + (early ? 0 : reorder) + Math.max(moment - 1, 0), 1),
+    ),
+  // Each framing at each moment of each stall would multiply the executions.
+  ({ moment, variation }) => Math.min(moment, variation, 1),
 ];
 
 export class Ledger {
@@ -68,6 +78,8 @@ export class Ledger {
     variation: 0,
     turn: 0,
     reorder: 0,
+    moment: 0,
+    row: 0,
     fault: 0,
     harsh: 0,
     stall: 0,

@@ -1,5 +1,5 @@
 /**
- * With no preemption left, a point may still offer a shared turn, or a step for which an earlier one has paid. A stored schedule need not
+ * With no preemption left, a point may still offer a shared turn, a request during a stall, or a step for which an earlier one has paid. A stored schedule need not
  * mention such a point. So its steps have names of their own, and the usual one is taken unless the schedule names another.
  */
 
@@ -12,6 +12,8 @@ export function withOptionalChoice(steps: readonly Step[], ledger: Ledger): read
   const isOptional = ({ cost }: Step) =>
     cost === 'turn' ||
     cost === 'early' ||
+    cost === 'moment' ||
+    cost === 'row' ||
     (ledger.has('harsh') && (cost === 'variation' || cost === 'reorder'));
   const named = others.map((step) => (isOptional(step) ? suffixed(step, 'optional') : step));
   if (!others.every(isOptional)) return [usual, ...named];

@@ -34,7 +34,7 @@ export function healStep({ journal, network }: Context): Step {
 }
 
 /**
- * The servers divide into two groups, and the other nodes reach both. Or one node loses all others.
+ * The servers divide into two groups, and the other nodes reach both. Or one node loses all others, or two servers lose each other.
  * @param partitioning one side has only these nodes. A server that is not among them may also count as a client.
  */
 export function partitionsOf(
@@ -47,6 +47,7 @@ export function partitionsOf(
     ...divisionsOf(servers),
     ...divisionsOf(servers.filter(isExposed)),
     ...nodes.map((node) => sidesOf([node], nodes)),
+    ...servers.flatMap((one) => servers.map((other) => sidesOf([one], [other]))),
   ].filter(([away, rest]) => rest.length > 0 && away.every(isExposed));
   const keys = all.map((sides) => nameOf(sides.toSorted()));
   return all.filter((sides, index) => keys.indexOf(nameOf(sides.toSorted())) === index);

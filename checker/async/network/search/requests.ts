@@ -62,7 +62,7 @@ export class Requests {
     const take = () => {
       journal.beginRound(this.late.isWaiting ? `after a pause of ${durationText(wait)}` : remark);
       this.late.noteRequest();
-      this.#context.disturb();
+      this.#context.disturb('request');
       task.begin(call);
     };
     return { actor: { task, call }, label: 'begins', take };

@@ -13,6 +13,8 @@ import type { TimerRound } from './step.ts';
 export class TimerRounds {
   /** Whether the present round, or else the last one, is no repetition. */
   isNew = true;
+  /** Whether the round that has just ended has changed a field. */
+  hasChanged = false;
   /** False during the set-up, and once no choice depends on the rounds. */
   isTracking = false;
   readonly #execution: Execution;
@@ -56,6 +58,7 @@ export class TimerRounds {
 
   /** Call it after each step. */
   update(): void {
+    this.hasChanged = false;
     if (this.#fired === undefined) return;
     const { round, sent } = this.#fired;
     const key = `${this.#network.sent - sent} ${round.origin()}`;
@@ -72,6 +75,7 @@ export class TimerRounds {
     if (!this.isTracking || (before && (keys.length === 0 || !this.isNew))) return;
     const state = stringifyJson(new ExecutionState(this.#execution, {}).serialise());
     const connection = this.#network.dialled.at(-1);
+    this.hasChanged = before !== undefined && state !== before.state;
     if (state !== before?.state) this.reset();
     else for (const key of keys) this.#idle.set(key, connection !== before.connection);
     this.#before = { state, connection };

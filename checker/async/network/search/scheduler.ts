@@ -10,6 +10,7 @@ import { Faults } from './faults.ts';
 import { isDisturbing } from './ledger.ts';
 import { withOptionalChoice } from './optional-choices.ts';
 import { SharedTurns } from './shared-turns.ts';
+import { StallRequests } from './stall-requests.ts';
 import { type ChoicePoint, type Step, withCost } from './step.ts';
 import { UsualOrder } from './usual-order.ts';
 
@@ -18,6 +19,7 @@ export class NetworkScheduler {
   readonly #context: Context;
   readonly #faults: Faults;
   readonly #turns: SharedTurns;
+  readonly #stallRequests: StallRequests;
   /** Undefined while a question is open. */
   #point: ChoicePoint | undefined;
   /** The point that follows the question about waits. */
@@ -32,6 +34,7 @@ export class NetworkScheduler {
     this.#faults = new Faults(context);
     this.order = new UsualOrder(context);
     this.#turns = new SharedTurns(context, this.order.delays);
+    this.#stallRequests = new StallRequests(context, this.order);
   }
 
   /** Returns the step that is forced: it has no alternative, not even one with an extreme random number, and spends no budget. */
@@ -47,11 +50,16 @@ export class NetworkScheduler {
   }
 
   steps(): readonly EnabledStep[] {
-    const steps = this.#point ? this.#stepsAt(this.#point) : (this.#context.questions[0] ?? []);
+    const { breadth, questions } = this.#context;
+    const steps = this.#point ? this.#stepsAt(this.#point) : (questions[0] ?? []);
     return steps.map((step) => {
       const { actor, tag = '', label = '', budget, isDefault = false } = step;
-      const [kind, level] = [this.#kindOf(step), this.#context.levelAfter(step)];
-      const take = () => this.#take(step);
+      const kind = this.#kindOf(step);
+      const level = { ...this.#context.levelAfter(step), rank: breadth.rankAfter(step, steps) };
+      const take = () => {
+        breadth.noteTaken(step, steps);
+        return this.#take(step);
+      };
       const listed = { actor, tag, label, kind, level, isDefault, take, ...(budget && { budget }) };
       return step.site
         ? { ...listed, site: step.site, variantNamed: this.#variantsOf(step) }
@@ -66,14 +74,14 @@ export class NetworkScheduler {
     };
   }
 
-  /** Where a wait could first be short, it asks about that instead, and returns undefined. */
+  /** Where heartbeats first keep the nodes busy, it asks about the length of the waits instead, and returns undefined. */
   #nextPoint(): ChoicePoint | undefined {
     const { lull, phase } = this.#context;
     const point = this.#postponed ?? this.order.reach();
     const isWaiting = point.kind === 'alarm' && point.isDrained && phase !== 'recovery';
-    this.#postponed = isWaiting && !lull.waits && lull.isLongEnough ? point : undefined;
-    if (this.#postponed === undefined) return point;
-    return void this.#context.ask([lull.choose('short'), lull.choose('full')]);
+    const answers = isWaiting && !lull.waits ? lull.choices(phase === 'set-up') : [];
+    this.#postponed = answers.length > 0 ? point : undefined;
+    return this.#postponed ? void this.#context.ask(answers) : point;
   }
 
   /** Whether a point lies outside the set-up and the repeated heartbeats. */
@@ -112,10 +120,13 @@ export class NetworkScheduler {
     // The order of the requests and the end of a stall is the essence of that fault, so it is no variation.
     const isStalled = point.kind === 'idle' && order.stalls.isActive;
     const events = [...(isStalled ? usual.map((step) => [step]) : [usual]), ...releases];
+    const inStall = this.#stallRequests.stepsAt(this.#isOpen ? point : undefined);
     const steps = [
+      ...inStall.usual,
       ...events.flatMap((steps) => steps.slice(0, 1)),
       ...events.flatMap((steps) => withCost('variation', steps.slice(1))),
       ...(this.#isOpen ? this.#turns.stepsAt(point) : []),
+      ...inStall.others,
       ...(this.#isOpen ? deviationsAt(point, context, order, this.#followsDisturbance) : []),
       ...(this.#isOpen ? this.#faults.stepsAt(point, usual[0]) : []),
     ].filter(({ cost }) => context.ledger.affords(cost));
@@ -145,6 +156,7 @@ export class NetworkScheduler {
     this.#followsDisturbance = isDisturbance;
     if (this.#isOpen) {
       this.#faults.noteOffered(point);
+      this.#stallRequests.noteOffered(point);
       this.order.delays.noteOffered();
     } else if (rounds.isTracking && !this.#hasChoices) {
       rounds.stopTracking();

@@ -11,6 +11,8 @@ import { resumeStep } from './pauses.ts';
 import { type ChoicePoint, type Step, withCost } from './step.ts';
 import { QUIET } from './waits.ts';
 
+export const LONG_WAIT = 'wait:long';
+
 export class Stalls {
   readonly #context: Context;
   /** The time until which the execution has chosen to wait, so that its writes time out. */
@@ -69,10 +71,11 @@ export class Stalls {
    * request, it would double the executions, so it is a deviation there.
    */
   prolongations(hasRequests: boolean): readonly Step[] {
-    const { lull, network } = this.#context;
-    const isQuiet = lull.steps < LIMITS.stall.steps && network.time - lull.since >= QUIET;
+    const { lull } = this.#context;
+    const isCutShort = lull.waits === 'short' ? lull.isBusy : lull.steps >= LIMITS.stall.steps;
     const timeouts = this.#writeTimeouts;
-    if (!isQuiet || timeouts.length === 0 || this.#prolongedTo !== undefined) return [];
+    if (isCutShort || lull.waited < QUIET) return [];
+    if (timeouts.length === 0 || this.#prolongedTo !== undefined) return [];
     const take = () => {
       this.#prolongedTo = Math.max(...timeouts) + QUIET;
     };
@@ -92,7 +95,7 @@ export class Stalls {
       lull.waits = 'full';
       this.#longSince = lull.since;
     };
-    return [{ tag: 'wait:long', waits: 'full', take }];
+    return [{ tag: LONG_WAIT, waits: 'full', take }];
   }
 
   get #writeTimeouts(): readonly number[] {

@@ -16,8 +16,8 @@ export interface Lessons {
   readonly changes: ExecutionMode['changes'];
   /** The properties that have a verdict. */
   readonly decided: readonly string[];
-  /** The keys of the failures that a property has expected, with full waits and with short ones. */
-  readonly expected: readonly [readonly string[], readonly string[]];
+  /** The keys of the failures that a property has expected. */
+  readonly expected: readonly string[];
   readonly inputs: InputDigests;
   /** The environment variables that have been read. Their values are secrets, which a network cuts in fewer places. */
   readonly variables: readonly string[];

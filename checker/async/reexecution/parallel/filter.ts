@@ -66,8 +66,7 @@ export class Filter {
   #newRunner({ expected, changes }: Lessons): Runner {
     const { properties, unchecked } = this.#configuration;
     const evidence = new ExecutionEvidence(intentionsOf(this.#configuration, this.#session));
-    evidence.outcomes.expect(expected[0]);
-    evidence.provisionalOutcomes.expect(expected[1]);
+    evidence.outcomes.expect(expected);
     const evaluator = new PropertyEvaluator(properties, evidence, undefined, unchecked);
     return Object.assign(new Runner(this.#session, evaluator, this.#settings.maxSteps), {
       changes,
@@ -83,7 +82,7 @@ export class Filter {
       policy: warmUpPolicy(waits),
       isRecorded: false,
       isUndecided: () => true,
-      mode: { isLogged: false, isSilent: true },
+      mode: { isLogged: false, isSilent: true, isWarmUp: true },
       onVerdict: () => false,
     });
   }

@@ -28,8 +28,6 @@ export class ExecutionEvidence {
   /** The tasks that exceeded the bound on their steps, each with its own warning if only a timer was to blame. */
   readonly prunedTasks = new Map<string, Finding | undefined>();
   readonly outcomes: TaskOutcomes;
-  /** Those of the executions with short waits, on which no warning may rest. */
-  readonly provisionalOutcomes: TaskOutcomes;
   readonly fields: KnownFields;
   readonly falsyResults = new FalsyResults();
   readonly randomChoices = new RandomChoices();
@@ -47,7 +45,6 @@ export class ExecutionEvidence {
 
   constructor(intentions: Intentions, fields = new KnownFields()) {
     this.outcomes = new TaskOutcomes(intentions);
-    this.provisionalOutcomes = new TaskOutcomes(intentions);
     this.fields = fields;
   }
 

@@ -1,20 +1,21 @@
-/** Orders the schedules that are still to be tried: by their level if they are on a network, then by their cost, and then by their age. */
+/** Orders the schedules that are still to be tried: by their level and rank if they are on a network, then by their cost, and then by their age. */
 
 import { getOrCreate, sumOf } from '../../../language/collections.ts';
-import type { SearchLevel } from '../../../search/engine/result.ts';
+import type { RankedLevel, SearchLevel } from '../../../search/engine/result.ts';
 
 interface Ordered {
-  readonly level?: SearchLevel | undefined;
+  readonly level?: RankedLevel | undefined;
   readonly cost: number;
 }
 
 /** The entries that only their age tells apart. */
 interface Group<Entry> extends SearchLevel {
+  readonly rank: number;
   readonly cost: number;
   readonly entries: Set<Entry>;
 }
 
-const FIRST_LEVEL: SearchLevel = { deviations: 0, waits: 'short' };
+const FIRST_LEVEL: RankedLevel = { deviations: 0, waits: 'short' };
 
 const isFull = ({ waits }: SearchLevel): number => Number(waits === 'full');
 
@@ -53,13 +54,15 @@ export class WorkList<Entry> {
 
   get #first(): readonly [string, Group<Entry>] | undefined {
     return [...this.#groups].sort(
-      ([, a], [, b]) => a.deviations - b.deviations || isFull(a) - isFull(b) || a.cost - b.cost,
+      ([, a], [, b]) =>
+        a.deviations - b.deviations || isFull(a) - isFull(b) || a.rank - b.rank || a.cost - b.cost,
     )[0];
   }
 
   add(entry: Entry, { level = FIRST_LEVEL, cost }: Ordered): void {
-    const key = `${level.deviations} ${level.waits} ${cost}`;
-    const create = () => ({ ...level, cost, entries: new Set<Entry>() });
+    const { deviations, waits, rank = 0 } = level;
+    const key = `${deviations} ${waits} ${rank} ${cost}`;
+    const create = () => ({ deviations, waits, rank, cost, entries: new Set<Entry>() });
     getOrCreate(this.#groups, key, create).entries.add(entry);
   }
 

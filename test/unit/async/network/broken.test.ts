@@ -13,7 +13,7 @@ test.each<[keyof typeof BUGS, number, RegExp]>([
   ['mergedWrites', 3, /receives ‹a⏎› from client: in one read with the next message/],
   ['droppedRest', 4, /receives ‹two⏎› from client.*: in two reads/],
   ['tornLine', 11, /only 3 of its 6 bytes arrive/],
-  ['retriedPayment', 7, /breaks:\s+loses HTTP 200 ‹1› to client/],
+  ['retriedPayment', 6, /breaks:\s+loses HTTP 200 ‹1› to client/],
   ['silentListener', 8, /breaks: client is not told/],
 ])('%s is violated after %i executions', async (name, states, step) => {
   const checked = await checkBug(BUGS[name], false);
@@ -70,7 +70,7 @@ test.each([
   ],
   [
     'a break that both ends miss after a second message',
-    21,
+    23,
     checkUnawareEnds,
     /client and server are not told/,
   ],

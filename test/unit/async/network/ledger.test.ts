@@ -24,6 +24,8 @@ test.each<[Cost[], number]>([
   [['reorder', 'fault', 'early'], 1],
   [['reorder', 'fault', 'deviation'], 2],
   [['variation', 'fault', 'early'], 2],
+  [['stall', 'moment', 'row', 'moment'], 1],
+  [['stall', 'moment', 'variation'], 2],
   [['early', 'fault', 'harsh', 'early'], 3],
 ])('%j takes %i', (costs, taken) => {
   expect(after(5, costs).left).toBe(5 - taken);

@@ -1,10 +1,9 @@
-// The order of the search on a network: levels of deviations, each with short waits first.
+// The order of the search on a network, in levels of deviations.
 import net from 'node:net';
 import { describe, expect, test } from 'vitest';
 import { ProgressDisplay } from '../../../../checker/commands/cli/progress.ts';
 import { check } from '../../../../checker/commands/library/check.ts';
-import { atEnd, inEveryOrder, invariant, spec } from '../../../../checker/index.ts';
-import { progressNotes } from '../../../../checker/output/report/levels.ts';
+import { inEveryOrder, invariant, spec } from '../../../../checker/index.ts';
 import type { LevelProgress } from '../../../../checker/search/engine/result.ts';
 import { Counter } from '../reexecution/counter.ts';
 import { checkNodes, ignore, outcomesOf, PORT, SERVER, specOf } from './support.ts';
@@ -15,15 +14,6 @@ const serve = (onData: (text: string) => unknown = ignore) =>
   net
     .createServer((socket) => socket.on('error', ignore).on('data', (bytes) => onData(`${bytes}`)))
     .listen(PORT);
-
-/** Calls `onTick` with the number of each tick. Nothing else shows how many there have been. They end, to keep the tests quick. */
-function tick(onTick: (count: number) => unknown, last = 320): void {
-  let count = 0;
-  const timer = setInterval(() => {
-    onTick(++count);
-    if (count === last) clearInterval(timer);
-  }, 30);
-}
 
 const NONE = { preemptions: 0 };
 
@@ -94,115 +84,6 @@ describe('levels', () => {
     };
     const tasks = { a: listener('a'), b: listener('b'), c };
     expect(await outcomesOf(tasks, () => order)).toEqual(['ab', 'ba']);
-  });
-});
-
-describe('short waits', () => {
-  let ticks = 0;
-  const ticking = {
-    server: () => void (serve() && tick((count) => (ticks = count))),
-    client: () => dial() && { go: ignore },
-  };
-
-  test('come first, and are repeated with full ones', async () => {
-    expect(await outcomesOf(ticking, () => ticks > 300, NONE)).toEqual(['false', 'true']);
-  });
-
-  test('an unfinished search names its last level', async () => {
-    const result = await check(
-      specOf(ticking, () => true),
-      { limits: { states: 4 } },
-    );
-    expect(progressNotes(result, {})).toEqual([
-      'Every execution within the bounds that has no deviation was run, but only with short waits beside fast heartbeats.',
-    ]);
-  });
-
-  test('do not decide a pass', async () => {
-    const { verdict } = await checkNodes(ticking, () => ticks < 300, { ...NONE, settle: 0 });
-    expect(verdict).toBe('VIOLATED');
-  });
-
-  test('are not blamed on a request that needs a longer set-up', async () => {
-    let isReady = false;
-    const model = inEveryOrder({
-      name: 'slow-election',
-      network: true,
-      tasks: {
-        server: () => void (serve() && tick((count) => (isReady = count > 90), 100)),
-        client() {
-          const seen = { isRefused: false };
-          const ask = () => {
-            seen.isRefused = !isReady;
-            if (!isReady) throw new Error('There is no leader.');
-          };
-          return dial() && { seen, ask };
-        },
-      },
-    });
-    const about = 'an election';
-    for (const checked of [
-      spec(model, {
-        about,
-        properties: [invariant('served', ({ client }) => !client.seen?.isRefused)],
-      }),
-      spec(model, {
-        about,
-        properties: [atEnd('served', ({ client }) => !client.seen?.isRefused)],
-      }),
-    ]) {
-      const result = await check(checked, { set: { ...NONE, disconnect: 1, settle: 0 } });
-      expect([result.verdict, result.diagnostics]).toEqual(['HOLDS', []]);
-    }
-  });
-});
-
-describe('the counterexample of short waits', () => {
-  let text = '';
-  const lossy = {
-    server() {
-      text = '';
-      serve((more) => (text += more));
-      tick(ignore);
-    },
-    client() {
-      const socket = dial();
-      return { a: () => void socket.write('a'), b: () => void socket.write('b') };
-    },
-  };
-
-  test('has full waits if an atEnd fails, which are also those of an older schedule', async () => {
-    const checked = specOf(lossy, () => text !== 'a');
-    const set = { ...NONE, disconnect: 1, settle: 0 };
-    const { counterexample, reexecution } = await check(checked, { set });
-    const schedule = counterexample?.trace.schedule ?? [];
-    expect(schedule).toContain('wait:full');
-    // The usual order with full waits is still to be tried.
-    expect(reexecution?.completedCost).toBe(-1);
-    const older = schedule.filter((key) => key !== 'wait:full');
-    const replay = await check(checked, { set, schedule: older });
-    expect(replay.counterexample?.text).toBe(counterexample?.text);
-  });
-
-  test('keeps them if an invariant fails after a fault', async () => {
-    let isClosed = false;
-    const client = () => {
-      isClosed = false;
-      dial().on('close', () => (isClosed = true));
-      return { go: ignore };
-    };
-    const checked = spec(
-      inEveryOrder({ name: 'open', network: true, tasks: { ...lossy, client } }),
-      {
-        about: 'a connection',
-        faults: { disconnect: 1 },
-        properties: [invariant('it stays open', () => !isClosed)],
-      },
-    );
-    const { counterexample } = await check(checked);
-    const schedule = counterexample?.trace.schedule ?? [];
-    expect(schedule).toContain('wait:short');
-    expect((await check(checked, { schedule })).counterexample?.text).toBe(counterexample?.text);
   });
 });
 

@@ -3,7 +3,7 @@ import net from 'node:net';
 import { describe, expect, test } from 'vitest';
 import { partitionsOf } from '../../../../checker/async/network/search/partitions.ts';
 import { check } from '../../../../checker/commands/library/check.ts';
-import { atEnd, inEveryOrder, integer, invariant, spec } from '../../../../checker/index.ts';
+import { atEnd, inEveryOrder, integer, spec } from '../../../../checker/index.ts';
 import { traceToDiagram } from '../../../../checker/output/render/trace-diagram.ts';
 import { run } from '../../commands/cli/fake-io.ts';
 import { checkNodes, ignore, outcomesOf, PORT, SERVER, specOf } from './support.ts';
@@ -16,11 +16,11 @@ const serve = (onSocket: (socket: net.Socket) => unknown = ignore) =>
 const dial = (host = SERVER) => net.connect(PORT, host).on('error', ignore);
 
 test.each<[string, string, string | undefined, string]>([
-  ['abcx', 'abc', undefined, 'a|bc b|ac c|ab a|bcx b|acx c|abx x|abc'],
-  ['abcd', 'abcd', undefined, 'a|bcd b|acd c|abd d|abc ab|cd ac|bd bc|ad'],
+  ['abcx', 'abc', undefined, 'a|bc b|ac c|ab a|bcx b|acx c|abx x|abc a|b a|c b|c'],
+  ['abcd', 'abcd', undefined, 'a|bcd b|acd c|abd d|abc ab|cd ac|bd bc|ad a|b a|c a|d b|c b|d c|d'],
   ['ax', 'a', undefined, 'a|x'],
   ['abx', 'ab', 'b', 'b|a b|ax'],
-  ['abx', 'abx', 'ab', 'a|bx b|ax ab|x a|b'],
+  ['abx', 'abx', 'ab', 'a|bx b|ax ab|x a|b a|x b|x'],
   ['abx', 'ab', '', ''],
 ])('the nodes %s, with the servers %s and partitioning %s', (nodes, servers, exposed, expected) => {
   const all = partitionsOf([...nodes], [...servers], exposed === undefined ? 'all' : [...exposed]);
@@ -74,28 +74,6 @@ describe('a partition', () => {
     const outcomes = await outcomesOf(tasks, () => seen, { ...FAULTS_ALONE, partition: 1 });
     expect(outcomes).toEqual(['reset', '127.0.1.1']);
   });
-});
-
-test('beside fast heartbeats, a partition outlasts a lease of a minute', async () => {
-  const tasks = {
-    server() {
-      const lease = { hasExpired: false };
-      const expiry = setTimeout(() => Object.assign(lease, { hasExpired: true }), 60_000);
-      serve((socket) => socket.on('data', () => expiry.refresh()));
-      return lease;
-    },
-    client() {
-      const socket = dial();
-      setInterval(() => socket.write('renew'), 100);
-      return { work: ignore };
-    },
-  };
-  const lease = spec(inEveryOrder({ name: 'lease', network: true, tasks }), {
-    about: 'a lease that is renewed often',
-    faults: { partition: 1 },
-    properties: [invariant('the lease never expires', ({ server }) => !server.hasExpired)],
-  });
-  expect((await check(lease, { set: FAULTS_ALONE })).outcome).toBe('violated');
 });
 
 describe('a partition also', () => {

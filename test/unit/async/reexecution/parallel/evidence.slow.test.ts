@@ -128,10 +128,6 @@ describe('the summary', () => {
     ['a result', ({ outcomes }) => outcomes.noteResult('ann', 1)],
     ['a wait', ({ outcomes }) => outcomes.noteWait(wait)],
     ['a failure', ({ outcomes }) => outcomes.noteFailure(failure, false, () => wait)],
-    [
-      'an outcome with short waits',
-      ({ provisionalOutcomes }) => provisionalOutcomes.noteWait(wait),
-    ],
     ['a class', ({ fields }) => fields.classes.set('Reply', {})],
     ['a truthy result', ({ falsyResults }) => falsyResults.note('it ends', 1)],
     ['the first request', (evidence) => Object.assign(evidence, { hasRequests: true })],
