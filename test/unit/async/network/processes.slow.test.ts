@@ -8,7 +8,7 @@ import { check } from '../../../../checker/commands/library/check.ts';
 import { atEnd, freshModules, inEveryOrder, invariant, spec } from '../../../../checker/index.ts';
 import { checkNodes, ignore, outcomesOf, PORT, SERVER, sleep, specOf } from './support.ts';
 
-const { env: savedEnv, exit: savedExit } = process;
+const { env: savedEnv } = process;
 const QUICK = { preemptions: 0 };
 
 /** What the server has seen in the present execution. */
@@ -162,7 +162,7 @@ test.each<[string, (code: () => void) => unknown]>([
     process.on('unhandledRejection', () => events.push('unhandled'));
     const work = () => {
       try {
-        savedExit(0);
+        importedExit(0);
       } catch {
         socket.write('caught');
         void disk.write();
