@@ -5,6 +5,7 @@
 import {
   because,
   each,
+  eachPair,
   eachStep,
   invariant,
   neverFalls,
@@ -18,6 +19,7 @@ import {
 } from '../checker/index.ts';
 import { Ballot, type Proposal } from '../models/ballots.ts';
 import type { Acceptor } from '../models/paxos.ts';
+import { findWrongChoice, followsThreeBallots, reportText } from './paxos-choice.ts';
 import { chosen, type paxosWithHistory } from './paxos-history.ts';
 
 export const lemmas: readonly Property<SubjectOf<typeof paxosWithHistory>>[] = [
@@ -38,12 +40,23 @@ export const lemmas: readonly Property<SubjectOf<typeof paxosWithHistory>>[] = [
     eachStep('proposer', (before, after) => neverFalls(before.nextBallot, after.nextBallot)),
   ),
   invariant(
+    'no two proposers have the same ballot',
+    eachPair(
+      'proposer',
+      (one, other) =>
+        one.ballot === Ballot.none ||
+        one.ballot !== other.ballot ||
+        because(`both are in ballot ${one.ballot}`),
+    ),
+  ),
+  invariant(
     "a proposer's next ballot is higher than its current one",
     each('proposer', ({ ballot, nextBallot }) => nextBallot > ballot),
   ),
   invariant(
     'a proposal has the value of anything chosen in a lower ballot (P2b)',
     ({ proposer, acceptor }, { history }) => {
+      if (history.accepted.size <= acceptor.size / 2) return true;
       for (const { ballot, proposed } of proposer.values()) {
         if (proposed === null) continue;
         const earlier = [...history.accepted].filter(({ proposal }) => proposal.ballot < ballot);
@@ -52,6 +65,21 @@ export const lemmas: readonly Property<SubjectOf<typeof paxosWithHistory>>[] = [
           return because(`ballot ${ballot} proposes ${proposed}, but a lower one chose ${other}`);
       }
       return true;
+    },
+  ),
+  // This tries thousands of promises, so it does so only in the initial state of 'five proposers'.
+  invariant(
+    'a proposer would take the value of the highest ballot that a majority reports (P2c)',
+    ({ proposer }) => {
+      if (proposer.size < 4 || proposer.some(({ phase }) => phase !== 'idle')) return true;
+      const fourth = proposer.findEntry(followsThreeBallots);
+      const wrong = fourth && findWrongChoice(...fourth);
+      return (
+        wrong === undefined ||
+        because(
+          `it would propose ${wrong.proposed} after these reports, in this order: ${wrong.reports.map(reportText).join(', ')}`,
+        )
+      );
     },
   ),
   invariant('a ballot has one value', (_, { history }) =>

@@ -5,9 +5,10 @@ import { paxos } from '../models/paxos.ts';
 import { paxosSpec } from './paxos.ts';
 import { proposals } from './paxos-history.ts';
 
-/** The first needs two learners. The others read the messages in flight or count faults, which `network: 'any'` does not represent. */
+/** The first two need more learners or proposers. The others read the messages in flight or count faults, which `network: 'any'` does not represent. */
 const OMITTED = [
   'learners learn the same value',
+  'a proposer would take the value of the highest ballot that a majority reports (P2c)',
   'when all messages have arrived, every learner knows a chosen value',
   'a value is chosen after the proposal of another was refused',
   'a value is chosen after a restart',

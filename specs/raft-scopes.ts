@@ -22,6 +22,8 @@ export const deepScopes = {
   ...confirmingScopes,
   'an old entry is replicated in a later term, as in figure 8': { maxTerm: 5 },
   'different commands': { commands: 2 },
+  // 'a long log' has one message in flight, so none of its requests overtakes another.
+  'a long log, under any network': { ...anyNetwork, servers: 2, commands: 2, maxLog: 3 },
   'five servers': { ...anyNetwork, servers: 5, maxTerm: 3, maxLog: 1 },
   'torn writes': tornWrites,
   'deep any network': { ...anyNetwork, maxTerm: 4, maxLog: 2 },

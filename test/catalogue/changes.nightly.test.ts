@@ -12,6 +12,11 @@ import {
   WITH_LEMMAS,
 } from './edited-catalogue.ts';
 
+const HIGHEST_REPORT =
+  'a proposer would take the value of the highest ballot that a majority reports (P2c)';
+
+const CATCHES_UP = 'the leader of two servers can bring its follower up to date';
+
 const HOLDS = { code: 0, outcome: 'holds' };
 
 /** No property is violated, but the change has left a part of the spec without effect. */
@@ -77,6 +82,7 @@ test.each([
     'observed-remove-set-progress',
     'in the end all replicas have the same elements',
   ],
+  ['raft-heartbeat-commits-nothing', 'raft', CATCHES_UP],
   ['raft-vote-not-saved', 'raft', 'a server keeps its vote until its term ends'],
   [
     'two-phase-commit-decision-not-saved',
@@ -106,6 +112,9 @@ test.each([
   ['reads-half-is-a-majority', 'raft-reads', 'what is applied is in the logs of a majority'],
   ['reads-stale-vote', 'raft-reads', 'at most one server leads in a term'],
   ['paxos-second-quorum', 'paxos', 'a ballot has one value'],
+  ['paxos-shared-ballots', 'paxos', 'no two proposers have the same ballot'],
+  ['paxos-running-maximum', 'paxos', HIGHEST_REPORT],
+  ['paxos-most-frequent-value', 'paxos', HIGHEST_REPORT],
   [
     'quorum-unsaved-write-back',
     'quorum',
@@ -136,16 +145,81 @@ test('a read that joins the round of heartbeats under way fails raft-reads', asy
   });
 });
 
-test('a proposer that takes the most frequent value passes paxos, which names the spec that it fails', async () => {
+test('a proposer that takes the most frequent value fails paxos-three-ballots without the lemmas', async () => {
   const project = copyOfCatalogue('paxos-most-frequent-value');
-  expect(await started(['paxos', '--workers=1'], 'check', {}, project)).toMatchObject({
-    code: 0,
-    out: expect.stringContaining('paxos-three-ballots'),
-  });
+  deleteLemmas(project);
   expect(await checkIn(project, 'paxos-three-ballots')).toMatchObject({
     code: 1,
-    outcome: 'violated',
+    violated: ['at most one value is chosen'],
   });
+});
+
+test('proposers that share a ballot violate Agreement, without the lemmas', async () => {
+  const project = copyOfCatalogue('paxos-shared-ballots');
+  deleteLemmas(project);
+  expect(await checkIn(project, 'paxos', 'five proposers')).toMatchObject({
+    code: 1,
+    violated: ['at most one value is chosen'],
+  });
+});
+
+test.each([
+  {
+    mistake: 'a proposer that overlooks the highest of four promises',
+    spec: 'paxos',
+    scope: 'five proposers',
+    right: 'highest(accepted)',
+    wrong: 'highest(accepted.sortBy(({ ballot }) => ballot).take(3))',
+    lemma: HIGHEST_REPORT,
+  },
+  {
+    mistake: 'a numbering of ballots for only four proposers',
+    spec: 'paxos',
+    scope: 'five proposers',
+    right: 'rules.ballotAfter(ballot, proposers)',
+    wrong: 'rules.ballotAfter(ballot, proposers.slice(0, 4))',
+    lemma: 'no two proposers have the same ballot',
+  },
+  {
+    mistake: 'a follower that learns only of the first commit',
+    spec: 'raft',
+    scope: 'a long log',
+    right: 'known > follower.commitIndex ?',
+    wrong: 'follower.commitIndex === 0 ?',
+    lemma: CATCHES_UP,
+  },
+  {
+    mistake: 'a leader that never walks back to the first entry',
+    spec: 'raft',
+    scope: 'a long log',
+    right: 'leader.nextIndex.set(peer, index)',
+    wrong: 'leader.nextIndex.set(peer, Math.max(index, 2))',
+    lemma: CATCHES_UP,
+  },
+])('$mistake fails a lemma of $spec', async ({ spec, scope, right, wrong, lemma }) => {
+  const project = copyOfCatalogue();
+  editModel(project, spec, right, wrong);
+  expect(await checkIn(project, spec, scope)).toMatchObject({ code: 1, violated: [lemma] });
+});
+
+// The lemmas build their own requests, so only the witness notices that the leader sends none.
+test('a leader that sends nothing to a follower with its whole log misses a witness of raft', async () => {
+  const project = copyOfCatalogue();
+  const next = 'const next = nextFor(peer, server);';
+  editModel(
+    project,
+    'raft',
+    next,
+    `${next} if (server.matchIndex.get(peer) === server.log.size) return [];`,
+  );
+  const { code, properties } = await checkIn(project, 'raft');
+  expect(properties).toContainEqual(
+    expect.objectContaining({
+      name: "a follower commits its leader's whole log in a step that adds no entry",
+      status: 'unreachable',
+    }),
+  );
+  expect(code).toBe(1);
 });
 
 // The other scopes of these specs pass each of these mistakes.

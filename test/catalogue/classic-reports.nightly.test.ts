@@ -5,7 +5,7 @@ import { ended } from '../unit/commands/cli/started.ts';
 
 const TERMINAL = 'data:text/javascript,Object.assign(process.stdout,{isTTY:true,columns:80})';
 
-// Paxos and fencing have eight scopes each, and must also name those that skip a property.
+// Paxos and fencing have at least eight scopes each, and must also name those that skip a property.
 test.each([
   ['raft', 30],
   ['paxos', 40],
