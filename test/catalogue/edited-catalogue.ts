@@ -8,12 +8,20 @@ import { folder, started } from '../unit/commands/cli/started.ts';
 
 export const WITH_LEMMAS = ['raft', 'raft-reads', 'paxos', 'two-phase-commit', 'fencing'];
 
+export const HOLDS = { code: 0, outcome: 'holds' };
+
+/** No property is violated, but the change has left a part of the spec without effect. */
+export const untested = (doubt: string) => ({ code: 1, outcome: 'holds', doubts: [doubt] });
+
+/** As in a clone, a check replays these traces, and searches only for the planted bugs whose traces no longer fit. */
+const SAVED_TRACES = WITH_LEMMAS.map((name) => `counterexamples/${name}`);
+
 /** A new project with all models and specs. @param patches the names of files in `changes/` */
 export function copyOfCatalogue(...patches: readonly string[]): string {
   const project = mkdtempSync(join(folder, 'project-'));
   for (const linked of ['checker', 'node_modules', 'package.json'])
     symlinkSync(resolve(linked), join(project, linked));
-  for (const copied of ['models', 'specs'])
+  for (const copied of ['models', 'specs', ...SAVED_TRACES])
     cpSync(copied, join(project, copied), { recursive: true });
   for (const name of patches)
     execFileSync('git', ['apply', resolve(`test/catalogue/changes/${name}.patch`)], {

@@ -1,75 +1,11 @@
-// A spec must accept correct changes of its model, and reject the mistakes that real implementations make.
-import { execFileSync } from 'node:child_process';
-import { readFileSync, writeFileSync } from 'node:fs';
-import { join, resolve } from 'node:path';
+// A spec must reject the mistakes that real implementations make.
 import { expect, test } from 'vitest';
-import { started } from '../unit/commands/cli/started.ts';
-import {
-  checkIn,
-  copyOfCatalogue,
-  deleteLemmas,
-  editModel,
-  WITH_LEMMAS,
-} from './edited-catalogue.ts';
+import { checkIn, copyOfCatalogue, deleteLemmas, editModel } from './edited-catalogue.ts';
 
 const HIGHEST_REPORT =
   'a proposer would take the value of the highest ballot that a majority reports (P2c)';
 
 const CATCHES_UP = 'the leader of two servers can bring its follower up to date';
-
-const HOLDS = { code: 0, outcome: 'holds' };
-
-/** No property is violated, but the change has left a part of the spec without effect. */
-const untested = (doubt: string) => ({ code: 1, outcome: 'holds', doubts: [doubt] });
-
-test('raft-separate-commit holds with the lemmas', async () => {
-  expect(await checkIn(copyOfCatalogue('raft-separate-commit'), 'raft')).toMatchObject(HOLDS);
-});
-
-test('raft-no-op violates no lemma, but hides the planted bug of figure 8', async () => {
-  const checked = await checkIn(copyOfCatalogue('raft-no-op'), 'raft');
-  expect(checked).toMatchObject(untested('variant-not-caught'));
-});
-
-test('a last agent violates no guarantee, but never votes, as one of them assumes', async () => {
-  const project = copyOfCatalogue('two-phase-commit-last-agent');
-  deleteLemmas(project);
-  expect(await checkIn(project, 'two-phase-commit')).toMatchObject(untested('vacuous-property'));
-});
-
-test.each([
-  ['raft-fast-backtracking', 'raft'],
-  ['paxos-skipped-ballots', 'paxos'],
-  ['two-phase-commit-presumed-abort', 'two-phase-commit'],
-  ['two-phase-commit-read-only', 'two-phase-commit'],
-  ['reads-stored-commit-index', 'raft-reads'],
-  ['fencing-renewal', 'fencing'],
-  ['fencing-hand-over', 'fencing'],
-])('%s holds without the lemmas', async (patch, spec) => {
-  const project = copyOfCatalogue(patch);
-  deleteLemmas(project);
-  expect(await checkIn(project, spec)).toMatchObject(HOLDS);
-});
-
-test.each(['fencing-release', 'fencing-release-without-a-write'])(
-  '%s holds with the lemmas',
-  async (patch) => {
-    expect(await checkIn(copyOfCatalogue(patch), 'fencing')).toMatchObject(HOLDS);
-  },
-);
-
-test('a stored commit index breaks only a lemma of raft-reads', async () => {
-  const { violated } = await checkIn(copyOfCatalogue('reads-stored-commit-index'), 'raft-reads');
-  expect(violated).toEqual(['a leader never counts fewer entries as replicated than before']);
-});
-
-test('an end record holds without the one lemma that forbids it', async () => {
-  const project = copyOfCatalogue('two-phase-commit-end-record');
-  const file = join(project, 'specs/two-phase-commit-lemmas.ts');
-  const lemma = /^ {2}stepInvariant\(\n +'the coordinator never changes.*?^ {2}\),$/ms;
-  writeFileSync(file, readFileSync(file, 'utf8').replace(lemma, ''));
-  expect(await checkIn(project, 'two-phase-commit')).toMatchObject(HOLDS);
-});
 
 test.each([
   [
@@ -241,36 +177,4 @@ test('a release that frees any holder violates Exclusive grants, without the lem
     code: 1,
     violated: ['the lock is only granted when it is free'],
   });
-});
-
-test('a last agent, which never prepares, refines transaction commit', async () => {
-  const project = copyOfCatalogue('two-phase-commit-last-agent');
-  deleteLemmas(project);
-  const { properties } = await checkIn(project, 'two-phase-commit', 'three participants');
-  expect(properties).toContainEqual(
-    expect.objectContaining({ name: 'it does only what transaction commit does', status: 'holds' }),
-  );
-});
-
-test('if a proposer is stuck without its timeout, the report says that the spec leaves it out', async () => {
-  const project = copyOfCatalogue('paxos-accept-to-promisers');
-  const { code, out } = await started(['paxos-progress', '--workers=1'], 'check', {}, project);
-  expect(out).toContain('The spec leaves out the action abandon.');
-  expect(code).toBe(1);
-});
-
-test('the specs compile without their lemmas', () => {
-  const project = copyOfCatalogue();
-  deleteLemmas(project);
-  const files = WITH_LEMMAS.map((name) => `specs/${name}.ts`);
-  for (const file of files)
-    expect(readFileSync(join(project, file), 'utf8')).not.toMatch(/lemmas\b.*[,;]$|lemmaVariants/m);
-  const config = { extends: resolve('tsconfig.json'), include: files };
-  writeFileSync(join(project, 'tsconfig.json'), JSON.stringify(config));
-  const compile = () =>
-    execFileSync(resolve('node_modules/.bin/tsc'), ['--checkers', '1'], {
-      cwd: project,
-      encoding: 'utf8',
-    });
-  expect(compile()).toBe('');
 });
