@@ -65,9 +65,20 @@ test.each([
 
 test('the comparison with TLC has the figures of the page on performance', () => {
   const page = readFileSync('docs/explanations/performance.md', 'utf8');
-  const [, median, range] = /median ratio .* is (\S+), and the range is (.*)\.$/m.exec(page) ?? [];
+  const [, median, worst] = /median ratio .* is (\S+), and the range is (\S+) to/.exec(page) ?? [];
   expect(readme).toContain(`Holds is ${median} times as fast as TLC`);
-  expect(readme).toContain(`The range is ${range},`);
+  expect(readme).toContain(`takes ${Math.round(1 / Number(worst))} times as long as TLC`);
+});
+
+test('the command for five servers has the size at which Raft holds under any network', () => {
+  const scope = resultsOf(raftSpec).scopes.find(({ name }) => name === 'five servers');
+  assert(scope, 'Raft has no such scope');
+  const { parameters } = scope;
+  expect(parameters).toMatchObject({ network: 'any', crash: 'unlimited', restart: 'unlimited' });
+  const { servers, maxTerm, maxLog } = parameters;
+  expect(readme).toContain(
+    `--scope 'five servers'    # ${servers} servers, ${maxTerm} terms, ${maxLog} entry\n`,
+  );
 });
 
 test('the count of states beside a command is that of its scope', () => {
