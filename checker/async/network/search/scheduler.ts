@@ -4,6 +4,7 @@
  */
 
 import type { EnabledStep } from '../../reexecution/enabled-step.ts';
+import type { Breadth } from './breadth.ts';
 import type { Context } from './context.ts';
 import { deviationsAt } from './deviations.ts';
 import { Faults } from './faults.ts';
@@ -39,10 +40,11 @@ export class NetworkScheduler {
 
   /** Returns the step that is forced: it has no alternative, not even one with an extreme random number, and spends no budget. */
   reach(): EnabledStep | undefined {
-    const { execution, ledger, questions } = this.#context;
+    const { execution, ledger, questions, breadth } = this.#context;
     if (execution.environment.draws.hasExtreme) ledger.charge('draw');
     this.#faults.update();
     this.#point = questions.length > 0 ? undefined : this.#nextPoint();
+    breadth.occasion = this.#occasion;
     this.#isOpen = this.#point !== undefined && this.#isNew(this.#point) && this.#hasChoices;
     if (this.#isOpen && ledger.left > 0) return undefined;
     const [first, second] = this.steps();
@@ -76,12 +78,19 @@ export class NetworkScheduler {
 
   /** Where heartbeats first keep the nodes busy, it asks about the length of the waits instead, and returns undefined. */
   #nextPoint(): ChoicePoint | undefined {
-    const { lull, phase } = this.#context;
+    const { lull, phase, ledger } = this.#context;
     const point = this.#postponed ?? this.order.reach();
     const isWaiting = point.kind === 'alarm' && point.isDrained && phase !== 'recovery';
-    const answers = isWaiting && !lull.waits ? lull.choices(phase === 'set-up') : [];
+    const choices = isWaiting && !lull.waits ? lull.choices(phase === 'set-up') : [];
+    // A request at a moment that a short wait reaches is tried only with short waits.
+    const answers = ledger.has('moment') ? choices.slice(0, 1) : choices;
     this.#postponed = answers.length > 0 ? point : undefined;
     return this.#postponed ? void this.#context.ask(answers) : point;
+  }
+
+  get #occasion(): Breadth['occasion'] {
+    if (this.#point?.kind === 'idle') return 'idle';
+    return this.#point && this.#context.rounds.hasChanged ? 'change' : undefined;
   }
 
   /** Whether a point lies outside the set-up and the repeated heartbeats. */

@@ -23,13 +23,12 @@ export class StallRequests {
 
   /** What a window of a failover lets one request do, another must usually see in it too. So the others follow once that has returned. */
   stepsAt(point: ChoicePoint | undefined): Record<'usual' | 'others', readonly Step[]> {
-    const { ledger, lull, execution } = this.#context;
     if (point === undefined || !this.#isMoment(point)) return NONE;
     if (this.#isCrowded) {
-      execution.onLimit(LIMITS.stallMoments);
+      this.#context.execution.onLimit(LIMITS.stallMoments);
       return NONE;
     }
-    const isRow = ledger.has('moment') && lull.waited === 0;
+    const isRow = this.#isRow;
     const requests = this.#order.requests.inTurn('during the outage');
     const steps = withCost(
       isRow ? 'row' : 'moment',
@@ -50,8 +49,20 @@ export class StallRequests {
   /** During the outage after a break or a crash, `deviations.ts` lists these requests. */
   #isMoment({ kind, isDrained }: ChoicePoint): boolean {
     const { stalls, requests } = this.#order;
+    if (this.#isCoveredByShortWait) return false;
     const isWaiting = kind === 'alarm' && isDrained === true && !requests.late.isWaiting;
     return isWaiting && this.#context.outages.size === 0 && requests.hasMore && stalls.isActive;
+  }
+
+  /** Trying the early moments again with full waits would almost double the time of a pass. */
+  get #isCoveredByShortWait(): boolean {
+    const { lull } = this.#context;
+    return lull.waits === 'full' && !lull.isPastShort && !this.#isRow;
+  }
+
+  get #isRow(): boolean {
+    const { ledger, lull } = this.#context;
+    return ledger.has('moment') && lull.waited === 0;
   }
 
   /** A field that counts heartbeats makes each of them a moment. */

@@ -85,12 +85,14 @@ export class Stalls {
 
   /**
    * The step after which a wait goes on although heartbeats have used up its steps, so that a long lease can expire. That is expensive, so
-   * an execution does it once, with full waits, and only in a stall that began when the nodes were idle.
+   * an execution does it once, with full waits, and only in a stall that began when the nodes were idle, and has had no request
+   * in its middle.
    */
   longWaits(): readonly Step[] {
-    const { lull } = this.#context;
+    const { lull, ledger } = this.#context;
     const isCutShort = lull.steps >= LIMITS.stall.steps && lull.waits !== 'short';
-    if (!isCutShort || !this.#beginsWhenIdle || this.#longSince !== undefined) return [];
+    const isAffordable = this.#beginsWhenIdle && !ledger.has('moment');
+    if (!isCutShort || !isAffordable || this.#longSince !== undefined) return [];
     const take = () => {
       lull.waits = 'full';
       this.#longSince = lull.since;

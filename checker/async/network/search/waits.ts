@@ -53,6 +53,12 @@ export class QuietPeriod {
     return this.#laterSteps >= SHORT.least;
   }
 
+  /** Whether a short wait would be over. */
+  get isPastShort(): boolean {
+    const least = Math.max(SHORT.rounds * this.#longest, this.followsTrouble ? SHORT.detection : 0);
+    return this.isBusy && (this.waited >= least || this.#laterSteps >= SHORT.most);
+  }
+
   /** Call it at each point. */
   noteStep(): void {
     this.steps++;
@@ -61,7 +67,6 @@ export class QuietPeriod {
 
   /** Call it whenever nothing is in flight. */
   noteTimers(): void {
-    if (this.waits === 'full') return;
     for (const { host } of this.loop.owners)
       for (const [id, wait] of host.timers.waits())
         if (wait <= LIMITS.stall.most && !this.network.timerTexts.has(id))
@@ -97,9 +102,7 @@ export class QuietPeriod {
   /** When a wait ends that may be short. A short stall may outlast a full one, so that the timer of a lease fires in it. */
   endOf(wait: NetworkWait): number {
     if (this.waits !== 'short') return this.fullEndOf(wait);
-    const least = Math.max(SHORT.rounds * this.#longest, this.followsTrouble ? SHORT.detection : 0);
-    const isOver = this.waited >= least || this.#laterSteps >= SHORT.most;
-    if (this.isBusy && isOver) return this.network.time;
+    if (this.isPastShort) return this.network.time;
     return wait === LIMITS.stall ? this.since + wait.most : this.fullEndOf(wait);
   }
 }

@@ -10,7 +10,7 @@ import { ignore } from './support.ts';
 test('two requests begin right after a takeover, while the old lease lasts', async () => {
   const { counterexample, states } = await check(failover(100), { set: NONE });
   expect(counterexample?.text).toMatch(/write begins.*during the outage.*read begins/s);
-  expect(states).toBe(7);
+  expect(states).toBe(8);
 });
 
 test('two nodes that have lost only each other both lead', async () => {
