@@ -122,7 +122,7 @@ export const LIMITS = {
     'variations of loops',
     { max: 10 },
     ({ max }) =>
-      `In an endless loop, random numbers and the delays of a lone call are varied only in the first ${max} rounds.`,
+      `In an endless loop, random numbers and the late responses to a lone call are varied only in the first ${max} rounds.`,
   ),
   draws: limit(
     'extreme random numbers',
