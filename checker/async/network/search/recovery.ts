@@ -18,6 +18,7 @@ interface Evaluation {
   readonly verdicts: readonly Verdict[];
   /** The length of the log. */
   readonly lines: number;
+  readonly time: number;
 }
 
 export class Recovery {
@@ -63,8 +64,9 @@ export class Recovery {
     if (lull.waits === 'short' && network.time < fullySettledAt)
       return void this.#order.runUntil(fullySettledAt);
     const repeated = verdicts.find(({ name }) => name === repeats?.name);
-    if (repeated && repeats?.lastingNote) return [withNote(repeated, repeats.lastingNote)];
-    this.#first = { verdicts, lines: journal.length };
+    if (repeated && repeats?.lasting?.since === network.time)
+      return [withNote(repeated, repeats.lasting.note)];
+    this.#first = { verdicts, lines: journal.length, time: network.time };
     this.#limit = network.time + LIMITS.recovery.max;
     if (lull.isBusy) this.#announce(verdicts);
     return this.conclude(verdicts);
@@ -81,7 +83,10 @@ export class Recovery {
   }
 
   /** The trace ends at the first evaluation, unless something new has gone wrong since. */
-  #final<V extends Verdict>(last: readonly V[], { verdicts, lines }: Evaluation): readonly V[] {
+  #final<V extends Verdict>(
+    last: readonly V[],
+    { verdicts, lines, time }: Evaluation,
+  ): readonly V[] {
     const { search, journal } = this.#context;
     const hasDeadline = search.settings.deadline !== undefined;
     if (!hasDeadline && last.some(({ name }) => !named(verdicts, name)))
@@ -90,7 +95,10 @@ export class Recovery {
     // One caller gives all verdicts, so they have one type.
     return (verdicts as readonly V[])
       .filter(({ name }) => hasDeadline || named(last, name))
-      .map((verdict) => ({ ...this.#explain(verdict), lastingNote: this.#noteOn(verdict) }));
+      .map((verdict) => ({
+        ...this.#explain(verdict),
+        lasting: { since: time, note: this.#noteOn(verdict) },
+      }));
   }
 
   #runOn(): boolean {

@@ -16,7 +16,7 @@ import {
   tick,
   ticking,
 } from './heartbeats.ts';
-import { checkNodes, ignore, specOf } from './support.ts';
+import { checkNodes, ignore, sleep, specOf } from './support.ts';
 
 test.each([
   ['200 s of a partition between requests', 'silence', 200_000, {}, PARTITION, 'wait:long'],
@@ -62,4 +62,28 @@ test('a suspected hang is printed once', async () => {
 
 test('a field that counts seconds does not hide the moment of a takeover', async () => {
   expect((await check(failover(100, true), { set: NONE })).verdict).toBe('VIOLATED');
+});
+
+test('a request that outlasts the warm-up causes no warning', async () => {
+  const result = await checkNodes(ticking({ go: () => sleep(240_000) }), () => true, NONE);
+  expect([result.verdict, result.diagnostics]).toEqual(['HOLDS', []]);
+});
+
+test('a counterexample goes on past a failure from which the nodes recover', async () => {
+  let times = { sent: 0, isLost: false };
+  const client = () => {
+    times = { sent: Infinity, isLost: false };
+    const socket = dial().setKeepAlive(true, 300_000);
+    socket.on('error', (error: NodeJS.ErrnoException) => {
+      times.isLost = error.code === 'ETIMEDOUT';
+    });
+    const go = () => {
+      times.sent = Date.now();
+    };
+    return { go };
+  };
+  const holds = () => Date.now() - times.sent > 60_000 && !times.isLost;
+  const tasks = { server: () => void (serve() ?? setInterval(ignore, 20_000)), client };
+  const { counterexample } = await checkNodes(tasks, holds, { ...NONE, disconnect: 1 });
+  expect(counterexample?.text).toContain('answers no keep-alive');
 });
