@@ -54,9 +54,7 @@ const OBJECTS: Readonly<Record<string, readonly [made: string, change: string]>>
   weak: ['new WeakMap<object, number>()', 'weak.set({}, at)'],
 };
 
-test('objects without fields, and files, can also hold hidden state', {
-  timeout: 60_000,
-}, async () => {
+test('objects without fields, and files, can also hold hidden state', async () => {
   const file = join(folder, 'memory.txt');
   const variables = Object.entries(OBJECTS);
   const specs = programOf(
