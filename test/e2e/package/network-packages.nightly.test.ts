@@ -58,13 +58,13 @@ const BUGS: Readonly<Record<string, Bug>> = {
       'a recovered client has every event',
     ],
     trace:
-      /receives ‹40\{"pid".*announce begins, returns:? early \d+ ([\d:.]+ )?server db\.user\(\).*got \[\]/,
+      /receives ‹40\{"pid"\S+ from client \d+ server announce begins, returns: early.*got \[\]/,
     script: 'socket-io-plain.mjs',
     output: /middleware: emitted 0,1,2,3, got 0,1,3, recovered true/,
   },
   'aedes repeats a message with QoS 2': {
     command: ['aedes.mts', '--set', 'disconnect=1', '--property', 'no message arrives twice'],
-    trace: /breaks.*m2 begins.*got \[m1, m2, m2\]/,
+    trace: /m2 begins.*pubrel \d+ from broker.*breaks.*got \[m1, m2, m2\]/,
     script: 'aedes-plain.mjs',
     output:
       /first connection receives m1.*first connection receives m2.*second connection receives m\d/,
@@ -113,7 +113,7 @@ const BUGS: Readonly<Record<string, Bug>> = {
   },
   'automerge-repo stays stale after a silent break': {
     command: ['automerge-repo.mts'],
-    trace: /client is not told.*server \{keys \[client, server\]\}, client \{keys \[client\]\}/,
+    trace: /client is not told.*server \{keys \[server\]\}, client \{keys \[\]\}/,
     script: 'automerge-silent-plain.mjs',
     output: /server \{"version":2\}, client \{"version":1\}/,
   },

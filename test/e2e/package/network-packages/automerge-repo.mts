@@ -12,11 +12,7 @@ type Notes = Record<string, boolean>;
 /** The client's user has been given the address of the document. */
 let url: AutomergeUrl;
 
-const editor = (handle: DocHandle<Notes>, key: string) => ({
-  edit: () =>
-    handle.change((notes) => {
-      notes[key] = true;
-    }),
+const reader = (handle: DocHandle<Notes>) => ({
   get keys() {
     return Object.keys(handle.doc()).sort();
   },
@@ -32,11 +28,15 @@ const notes = inEveryOrder({
       const adapter = new WebSocketServerAdapter(new WebSocketServer({ port: 3000 }));
       const handle = new Repo({ network: [adapter] }).create<Notes>({});
       url = handle.url;
-      return editor(handle, 'server');
+      const edit = () =>
+        handle.change((notes) => {
+          notes['server'] = true;
+        });
+      return Object.assign(reader(handle), { edit });
     },
     async client() {
       const adapter = new WebSocketClientAdapter('ws://server.invalid:3000');
-      return editor(await new Repo({ network: [adapter] }).find<Notes>(url), 'client');
+      return reader(await new Repo({ network: [adapter] }).find<Notes>(url));
     },
   },
 });

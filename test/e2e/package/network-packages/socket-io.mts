@@ -8,12 +8,11 @@ const chat = inEveryOrder({
   name: 'socket-io',
   network: true,
   parameters: { middleware: choice('none', 'async') },
-  world: () => ({ db: { async user() {} } }),
   tasks: {
-    server({ db }, { middleware }) {
+    server(_, { middleware }) {
       const connectionStateRecovery = { skipMiddlewares: middleware === 'none' };
       const sockets = new Server(createServer().listen(3000), { connectionStateRecovery });
-      if (middleware === 'async') sockets.use((_, next) => void db.user().then(() => next()));
+      if (middleware === 'async') sockets.use((_, next) => void setTimeout(next, 50));
       // Recovery needs one event first.
       sockets.on('connection', (socket) => socket.recovered || socket.emit('welcome'));
       return { announce: () => void sockets.emit('news', 'a') };
