@@ -1,71 +1,21 @@
-import { List } from 'immutable';
 import { describe, expect, test } from 'vitest';
-import {
-  behaviour,
-  forEach,
-  invariant,
-  type ProcessId,
-  processes,
-  type Spec,
-  spec,
-  system,
-} from '../../../../../checker/index.ts';
+import type { Spec } from '../../../../../checker/index.ts';
 import { configure } from '../../../../../checker/language/spec/configuration.ts';
 import { checkConfiguration } from '../../../../../checker/search/check.ts';
 import { searching } from '../../../../oracles/reference/agreement.ts';
 import { machineOf, protocolOf } from '../../../../oracles/reference/six-processes.ts';
 import { checkInTurns } from '../../parallel/simulated-threads.ts';
 import { searchSpec } from '../../search-spec.ts';
-import { newFolder } from '../disk/same-as-in-memory.ts';
+import { lineOf, PROVE, resumed } from './long-walks.ts';
 
-const PROVE = { symmetry: 'prove' } as const;
 const SPECIAL = { named: [1, 4, 2], tickets: 3 };
 
 /** Each of these has 500 states, which are too many for a second search without a budget. */
 const symmetric = machineOf({ ...SPECIAL, site: 'none' }, 100);
 const asymmetric = machineOf({ ...SPECIAL, site: 'action' }, 100);
 
-/** Clients join a line, so the last state has an image for each permutation. Only a clock changes after that. */
-function lineOf(count: number, clocks = 1): Spec {
-  const clients = processes('client', count);
-  const model = system({
-    name: 'line',
-    define: () =>
-      behaviour(
-        { line: List<ProcessId>(), isFull: false, clock: 0 },
-        {
-          join: forEach(
-            clients,
-            ({ line }, id) =>
-              !line.includes(id) && { line: line.push(id), isFull: line.size + 1 === count },
-          ),
-          tick: ({ isFull, clock }) => isFull && clock + 1 < clocks && { clock: clock + 1 },
-        },
-        { symmetric: [clients] },
-      ),
-  });
-  return spec(model, {
-    about: 'clients join a line',
-    properties: [invariant('the line is limited', ({ line }) => line.size <= count)],
-  });
-}
-
 const inThreads = (subject: Spec) =>
   checkInTurns(configure(subject), searching('bfs', { ...PROVE, threads: 2 }));
-
-/** Kills a search on disk after some slices of work, and resumes it. */
-async function resumed(subject: Spec, slices: number) {
-  const options = { ...PROVE, disk: { folder: newFolder(), interval: 0 } };
-  let left = slices;
-  const onSlice = () => {
-    if (--left < 0) throw new Error('killed');
-  };
-  await expect(searchSpec(subject, { ...options, onSlice })).rejects.toThrow('killed');
-  const result = await searchSpec(subject, options);
-  expect(result.restored?.states).toBeGreaterThan(15);
-  expect(result.restored?.states).toBeLessThan(result.states);
-  return result;
-}
 
 describe('a walk within its budget proves the symmetry', () => {
   const proven = { outcome: 'holds', states: 500, symmetry: { isProven: true } };
@@ -95,10 +45,6 @@ describe('a walk that gives up claims no proof', () => {
 
   test('with threads', async () => {
     expect(await inThreads(lineOf(9))).toMatchObject(unproven);
-  });
-
-  test('after resuming from disk, although the remaining states are easy', async () => {
-    expect(await resumed(lineOf(9, 100), 60)).toMatchObject(unproven);
   });
 });
 
