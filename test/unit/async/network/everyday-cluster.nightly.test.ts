@@ -26,7 +26,7 @@ class Disk {
   }
   [onCrash]() {}
 }
-type Task = [{ disk: Disk }, { bug: string }];
+type Task = [{ disk: Pick<Disk, 'read' | 'write'> }, { bug: string }];
 
 async function ask(node: string, path: string, timeout = 1000) {
   const response = await fetch(`http://${node}.invalid/${path}`, {
