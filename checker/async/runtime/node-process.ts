@@ -1,6 +1,7 @@
 /** Gives each node of a network its own environment variables and host name. All other code keeps the real ones. */
 
-import { ORIGINAL, realEnvironment } from '../../language/sources/patch.ts';
+import { ORIGINAL } from '../../language/sources/patch.ts';
+import { realEnvironment } from '../../language/sources/real-environment.ts';
 import { wrapMethod } from './patch.ts';
 import { replaceExit } from './process-events.ts';
 import { currentRuntime, type NodeProcess, runAsChecker } from './runtime.ts';

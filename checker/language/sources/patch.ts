@@ -23,10 +23,6 @@ export const REPLACED = shared('holds.replaced', () => Symbol('replaced'));
 /** The property of an installed function or proxy that holds the original. */
 export const ORIGINAL = Symbol.for('holds.original');
 
-/** The variables of the real process, without the proxies that Holds has put around `process.env`. */
-export const realEnvironment = (): NodeJS.ProcessEnv =>
-  Reflect.get(process.env, ORIGINAL) ?? process.env;
-
 /** Jest gives each test file its own global object and its own Holds, but all share the modules of Node.js. Each takes them over in turn. */
 export const originalOf = <Value>(current: Value): Value =>
   Object.hasOwn(Object(current), ORIGINAL) ? Reflect.get(Object(current), ORIGINAL) : current;
