@@ -1,8 +1,8 @@
 /** Orders the choices of a level: the search tries each kind of step at its first moment before it tries any at its second. */
 
 import { addCount } from '../../../language/collections.ts';
-import { LONG_WAIT } from './stalls.ts';
 import type { Step } from './step.ts';
+import { LONG_WAIT } from './waits.ts';
 
 /**
  * What a choice adds to the rank at its first moment. Each doubling of its moment adds 1, so one fault at any of its first seven moments

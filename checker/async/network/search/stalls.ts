@@ -9,9 +9,7 @@ import type { Context } from './context.ts';
 import { healStep } from './partitions.ts';
 import { resumeStep } from './pauses.ts';
 import { type ChoicePoint, type Step, withCost } from './step.ts';
-import { QUIET } from './waits.ts';
-
-export const LONG_WAIT = 'wait:long';
+import { LONG_WAIT, QUIET } from './waits.ts';
 
 export class Stalls {
   readonly #context: Context;

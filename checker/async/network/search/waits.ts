@@ -10,6 +10,9 @@ import type { Step } from './step.ts';
 /** The time that the nodes usually get after each request, fault or deviation. */
 export const QUIET = LIMITS.settle.most;
 
+/** The name of the step after which a stall outlasts many heartbeats. */
+export const LONG_WAIT = 'wait:long';
+
 /**
  * A short wait has between `least` and `most` steps, and lasts `rounds` times as long as the longest timer. A failure detector may count
  * heartbeats or read the clock, so after a fault or a deviation it also lasts for `detection`. Full waits follow, so these figures leave
