@@ -39,7 +39,7 @@ export class KernelTimeouts {
   }
 
   /**
-   * The two extremes for the dials and writes that can go on: their next retransmission is due at once, or the last one has only just
+   * The two extremes for the dials and writes that can resume: their next retransmission is due at once, or the last one has only just
    * failed. A saved schedule has the second only if it says so.
    */
   resendings(waits: readonly Unanswered[]): readonly Step[] {

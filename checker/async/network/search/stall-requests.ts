@@ -21,7 +21,7 @@ export class StallRequests {
     this.#order = order;
   }
 
-  /** What a window of a failover lets one request do, another must usually see in it too. So the others follow once that has returned. */
+  /** A bug in a failover usually needs two requests in one window, so the next one begins as soon as the last has returned. */
   stepsAt(point: ChoicePoint | undefined): Record<'usual' | 'others', readonly Step[]> {
     if (point === undefined || !this.#isMoment(point)) return NONE;
     if (this.#isCrowded) {
